@@ -4,7 +4,8 @@ package dev.ironwright.protocols;
 /// quorum has promised".
 ///
 /// It requires [Network#UNORDERED_DUPLICATING], because other networks remove delivered
-/// packets.
+/// packets. Like a [Receive] action, it may have the shared variables as a component, and then
+/// write them.
 ///
 /// @param <H> the state type of the acting host
 /// @param <M> the message type

@@ -10,6 +10,13 @@ package dev.ironwright.protocols;
 /// }
 /// ```
 ///
+/// A component of the type of the shared variables is not a parameter. It holds their current
+/// value, and the step may replace them with [Outcome.Move#write]:
+///
+/// ```java
+/// record Join(Members members) implements Receive<Host, Hello> { … }
+/// ```
+///
 /// @param <H> the state type of the receiving host
 /// @param <M> the message type: a record, or a sealed interface of several
 public non-sealed interface Receive<H, M extends Message> extends Action<H> {

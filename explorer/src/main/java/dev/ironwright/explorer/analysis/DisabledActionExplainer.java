@@ -9,10 +9,12 @@ import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.InboxActions;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.PairAction;
 import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.Instance.BoundAction;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,7 +51,7 @@ public final class DisabledActionExplainer {
                     addActionsLackingPacket(state, hostIndex, disabledActions);
                     addActionsLackingPartner(state, hostIndex, disabledActions);
                 } else {
-                    addCrashedHostActions(hostIndex, disabledActions);
+                    addCrashedHostActions(state, hostIndex, disabledActions);
                 }
             }
         }
@@ -91,7 +93,7 @@ public final class DisabledActionExplainer {
 
     /// Adds all actions of a crashed host to `disabledActions`. An action that takes the clock
     /// value as a parameter is added only once, not once for each clock value.
-    private void addCrashedHostActions(int hostIndex, List<Disabled> disabledActions) {
+    private void addCrashedHostActions(int[] state, int hostIndex, List<Disabled> disabledActions) {
         var instance = transitionTables.instance();
         var listedActionTypes = new HashSet<ActionType>();
         for (var boundAction : instance.actions()) {
@@ -102,9 +104,20 @@ public final class DisabledActionExplainer {
                 var hostId = Optional.of(instance.hosts().get(hostIndex));
                 var reason = "the host has crashed and not restarted";
                 disabledActions.add(
-                        new Disabled(hostId, boundAction.action(), Optional.empty(), reason));
+                        new Disabled(
+                                hostId, actionIn(state, boundAction), Optional.empty(), reason));
             }
         }
+    }
+
+    /// Returns the action with the shared variables of the state, if it has them as a component.
+    private Action<?> actionIn(int[] state, BoundAction action) {
+        return action.type().hasSharedComponent()
+                ? action.type()
+                        .withShared(
+                                action.action(),
+                                transitionTables.shared(state[transitionTables.sharedSlot()]))
+                : action.action();
     }
 
     private Disabled toDisabledAction(LocalCell actionResult) {
@@ -137,7 +150,7 @@ public final class DisabledActionExplainer {
                 disabledActions.add(
                         new Disabled(
                                 Optional.of(transitionTables.instance().hosts().get(hostIndex)),
-                                action.action(),
+                                actionIn(state, action),
                                 Optional.empty(),
                                 missingPacketReason(state, hostIndex, messageType)
                                         .formatted(messageType.getSimpleName())));

@@ -115,11 +115,18 @@ public final class SlotInterningPolicy {
             // Without faults, the rows of a lossy channel combine deliveries and losses.
             boolean hostSlotsAreEligible =
                     !setup.network().loses() || transitionTables.hasEnvironment();
+            boolean sharedSlotIsEligible =
+                    transitionTables.hasShared()
+                            && (hostSlotsAreEligible
+                                    || IntStream.range(0, transitionTables.hosts())
+                                            .noneMatch(
+                                                    transitionTables.rowTable().receiverKeys()
+                                                            ::readsShared));
             Stream.of(slotStatistics)
                     .filter(it ->
                             it.slotIndex < transitionTables.hosts()
                                     ? hostSlotsAreEligible
-                                    : transitionTables.hasShared())
+                                    : sharedSlotIsEligible)
                     .forEach(candidateSlots::add);
         }
     }

@@ -9,6 +9,7 @@ import dev.ironwright.explorer.rows.StepInput;
 import dev.ironwright.explorer.rows.UncachedTransitions;
 import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.explorer.steps.StepErrors;
+import dev.ironwright.explorer.tables.InboxActions;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.At;
@@ -165,7 +166,27 @@ public final class UncachedStepEvaluator {
 
     private void evaluateAction(
             ActionOutcomeCounters actionCounters, Object actorState, Object extraInput) {
+        var actionType = actionCounters.action().type();
         var action = actionCounters.action().action();
+        if (!actionType.hasSharedComponent()) {
+            evaluateAction(actionCounters, action, actorState, extraInput);
+            return;
+        }
+        otherInputSlot = transitionTables.sharedSlot();
+        var completeAction = actionType.withShared(action, valueInSlot(otherInputSlot));
+        evaluateAction(
+                actionCounters,
+                completeAction,
+                actorState,
+                InboxActions.selectReadPackets(invoker, completeAction, extraInput));
+        otherInputSlot = -1;
+    }
+
+    private void evaluateAction(
+            ActionOutcomeCounters actionCounters,
+            Action<?> action,
+            Object actorState,
+            Object extraInput) {
         var localContext = transitionTables.local(Math.max(0, actingHostIndex));
         var unconstrainedOutcome = invoker.invoke(action, actorState, extraInput, localContext);
         long evaluationCount = actionCounters.countEvaluation();
@@ -179,17 +200,17 @@ public final class UncachedStepEvaluator {
         if (outcome instanceof Outcome.Skip<?> skip) {
             actionCounters.countSkip(skip.reason());
         } else if (outcome instanceof Move<?> move) {
-            addTransition(actionCounters, move, extraInput);
+            addTransition(actionCounters, action, move, extraInput);
         } else if (outcome instanceof Outcome.OneOf<?> choice) {
             if (choice.moves().isEmpty()) {
                 actionCounters.countSkip(StepErrors.NO_OUTCOMES_REASON);
             }
             for (var move : choice.moves()) {
-                addTransition(actionCounters, move, extraInput);
+                addTransition(actionCounters, action, move, extraInput);
             }
         } else {
             actionCounters.countStutter();
-            addTransition(actionCounters, Outcome.to(actorState), extraInput);
+            addTransition(actionCounters, action, Outcome.to(actorState), extraInput);
         }
     }
 
@@ -219,7 +240,10 @@ public final class UncachedStepEvaluator {
     }
 
     private void addTransition(
-            ActionOutcomeCounters actionCounters, Move<?> move, Object extraInput) {
+            ActionOutcomeCounters actionCounters,
+            Action<?> action,
+            Move<?> move,
+            Object extraInput) {
         actionCounters.countTransition();
         transitionsBuilder.beginTransition(actionCounters.actionTypeIndex());
         slotValues.recordSlotWrite(sourceState, actorSlot(), move.next(), transitionsBuilder);
@@ -237,7 +261,7 @@ public final class UncachedStepEvaluator {
             move.sent().forEach(this::recordSend);
         }
         if (initialGhost != null && actingHostIndex >= 0) {
-            updateGhostState(initialGhost, actionCounters.action().action(), move, extraInput);
+            updateGhostState(initialGhost, action, move, extraInput);
         }
     }
 

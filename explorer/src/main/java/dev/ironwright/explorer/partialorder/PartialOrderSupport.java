@@ -4,7 +4,6 @@ import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
-import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.PairAction;
 import dev.ironwright.protocols.Reachable;
@@ -42,7 +41,7 @@ public final class PartialOrderSupport {
             return Optional.of("a full channel blocks its sender");
         }
         for (var action : instance.actions()) {
-            if (action.type().isOfNoHost() || action.action() instanceof HostSharedAction<?, ?>) {
+            if (action.type().isOfNoHost() || action.type().shared().isPresent()) {
                 return Optional.of("hosts share variables");
             }
             if (action.action() instanceof PairAction<?, ?>) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 /// The cached result of evaluating one action on one input: a *cell* of the transition tables.
 ///
 /// @param key the ids of the action and its input
+/// @param action the action, with the shared variables in its shared component if it has one
 /// @param state the host's state, or the shared variables if no host acts
 /// @param read the packet, inbox or shared variables read; otherwise the same as `state`
 /// @param outcome the result after applying step constraints
@@ -72,13 +73,24 @@ public record LocalCell(
     /// @param host the host's index, or -1
     /// @param state the id of the host's state, or of the shared variables if no host acts
     /// @param read the id of the action's other input, unique for this action
-    public record Key(int action, int host, int state, long read) {
+    /// @param shared the id of the shared variables on which a receiving step depends, or -1
+    public record Key(int action, int host, int state, long read, int shared) {
+
+        /// Creates the key of any other step.
+        public Key(int actionIndex, int hostIndex, int stateId, long inputId) {
+            this(actionIndex, hostIndex, stateId, inputId, -1);
+        }
 
         /// Mixes all bits, because many keys share the same state or packet.
         @Override
         public int hashCode() {
             long packedIds = (long) state << Integer.SIZE | (long) action << Short.SIZE | host + 1;
-            return (int) (StableHash.mix(packedIds + StableHash.mix(read)) >>> Integer.SIZE);
+            return (int)
+                    (StableHash.mix(
+                                    packedIds
+                                            + StableHash.mix(
+                                                    read + (shared + 1L) * 0x9E3779B97F4A7C15L))
+                            >>> Integer.SIZE);
         }
     }
 

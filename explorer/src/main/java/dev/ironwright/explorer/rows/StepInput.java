@@ -29,7 +29,11 @@ public sealed interface StepInput {
     /// Finds the row for the delivery of a single packet.
     @FunctionalInterface
     interface DeliveryRowFinder {
-        Row transitionRowFor(int hostStateId, int messageId);
+        /// Returns the row for a receiver and a message.
+        ///
+        /// @param receiverKey the id of the host's state, or of that state together with the
+        ///     shared variables if a receiving step of the host reads them
+        Row transitionRowFor(int receiverKey, int messageId);
     }
 
     /// Numbers the inboxes of one action.

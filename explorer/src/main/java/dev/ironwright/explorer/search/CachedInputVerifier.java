@@ -70,6 +70,9 @@ final class CachedInputVerifier {
                 != inputKey.state()) {
             return false;
         }
+        if (inputKey.shared() >= 0 && inputKey.shared() != state[transitionTables.sharedSlot()]) {
+            return false;
+        }
         return switch (actionResult.action().action()) {
             case HostAction<?> _, SharedAction<?> _ -> true;
             case HostSharedAction<?, ?> _ ->

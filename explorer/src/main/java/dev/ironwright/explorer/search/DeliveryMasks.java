@@ -43,6 +43,9 @@ final class DeliveryMasks {
         final int bitsetWordIndex;
         final int receiverIndex;
 
+        /// True if the receiver's key includes the shared variables.
+        final boolean readsShared;
+
         /// The channel slot and message id of each bit.
         final long[] channelAndMessageByBit = new long[Long.SIZE];
 
@@ -50,7 +53,8 @@ final class DeliveryMasks {
         long receivableMask;
         long[] masksByHostState = {};
 
-        PacketGroup(int bitsetWordIndex, int receiverIndex) {
+        PacketGroup(int bitsetWordIndex, int receiverIndex, boolean readsShared) {
+            this.readsShared = readsShared;
             this.bitsetWordIndex = bitsetWordIndex;
             this.receiverIndex = receiverIndex;
         }
@@ -91,7 +95,15 @@ final class DeliveryMasks {
             }
         }
         packetGroups =
-                ObjectArrays.concat(packetGroups, new PacketGroup(bitsetWordIndex, receiverIndex));
+                ObjectArrays.concat(
+                        packetGroups,
+                        new PacketGroup(
+                                bitsetWordIndex,
+                                receiverIndex,
+                                transitionTables
+                                        .rowTable()
+                                        .receiverKeys()
+                                        .readsShared(receiverIndex)));
         return packetGroups[packetGroups.length - 1];
     }
 
@@ -105,14 +117,20 @@ final class DeliveryMasks {
             if (inFlightBits == 0) {
                 continue;
             }
-            int hostStateId = state[packetGroup.receiverIndex];
-            int hostStateOffset = LONGS_PER_HOST_STATE * hostStateId;
+            int receiverKey =
+                    packetGroup.readsShared
+                            ? transitionTables
+                                    .rowTable()
+                                    .receiverKeys()
+                                    .keyIn(state, packetGroup.receiverIndex)
+                            : state[packetGroup.receiverIndex];
+            int hostStateOffset = LONGS_PER_HOST_STATE * receiverKey;
             if (hostStateOffset >= packetGroup.masksByHostState.length
                     || (inFlightBits
                                     & ~packetGroup
                                             .masksByHostState[hostStateOffset + TRIED_MASK_OFFSET])
                             != 0) {
-                evaluateUntriedPackets(packetGroup, hostStateId, inFlightBits);
+                evaluateUntriedPackets(packetGroup, receiverKey, inFlightBits);
             }
             var hostStateMasks = packetGroup.masksByHostState;
             long counterCarryBits = inFlightBits;
@@ -124,7 +142,7 @@ final class DeliveryMasks {
             if (counterCarryBits != 0) {
                 countVisits(
                         packetGroup,
-                        hostStateId,
+                        receiverKey,
                         counterCarryBits,
                         1L << LONGS_PER_HOST_STATE - VISIT_COUNTERS_OFFSET);
             }
@@ -136,7 +154,7 @@ final class DeliveryMasks {
                 insertDeliverySorted(
                         packetGroup.channelAndMessageByBit[packetBitIndex],
                         packetGroup.transitionRowCache.transitionsOf(
-                                cacheEntryFor(packetGroup, hostStateId, packetBitIndex)));
+                                cacheEntryFor(packetGroup, receiverKey, packetBitIndex)));
             }
         }
         for (int i = 0; i < deliveryCount; i++) {
@@ -161,8 +179,8 @@ final class DeliveryMasks {
     }
 
     private void evaluateUntriedPackets(
-            PacketGroup packetGroup, int hostStateId, long inFlightBits) {
-        int hostStateOffset = LONGS_PER_HOST_STATE * hostStateId;
+            PacketGroup packetGroup, int receiverKey, long inFlightBits) {
+        int hostStateOffset = LONGS_PER_HOST_STATE * receiverKey;
         if (hostStateOffset >= packetGroup.masksByHostState.length) {
             packetGroup.masksByHostState =
                     Arrays.copyOf(
@@ -177,7 +195,7 @@ final class DeliveryMasks {
                                         .masksByHostState[hostStateOffset + TRIED_MASK_OFFSET];
                 remainingBits != 0;
                 remainingBits &= remainingBits - 1) {
-            if (cacheEntryFor(packetGroup, hostStateId, Long.numberOfTrailingZeros(remainingBits))
+            if (cacheEntryFor(packetGroup, receiverKey, Long.numberOfTrailingZeros(remainingBits))
                     > 0) {
                 packetGroup.masksByHostState[hostStateOffset + ENABLED_MASK_OFFSET] |=
                         Long.lowestOneBit(remainingBits);
@@ -188,25 +206,25 @@ final class DeliveryMasks {
 
     /// Returns the cache entry for delivering a packet to a host in the given state, creating
     /// the entry if necessary. The packet is identified by its bit in `packetGroup`.
-    private int cacheEntryFor(PacketGroup packetGroup, int hostStateId, int packetBitIndex) {
-        int cacheEntry = packetGroup.transitionRowCache.get(hostStateId, packetBitIndex);
+    private int cacheEntryFor(PacketGroup packetGroup, int receiverKey, int packetBitIndex) {
+        int cacheEntry = packetGroup.transitionRowCache.get(receiverKey, packetBitIndex);
         return cacheEntry == TransitionRowCache.ABSENT_ENTRY
-                ? newCacheEntry(packetGroup, hostStateId, packetBitIndex)
+                ? newCacheEntry(packetGroup, receiverKey, packetBitIndex)
                 : cacheEntry;
     }
 
-    private int newCacheEntry(PacketGroup packetGroup, int hostStateId, int packetBitIndex) {
+    private int newCacheEntry(PacketGroup packetGroup, int receiverKey, int packetBitIndex) {
         long channelAndMessage = packetGroup.channelAndMessageByBit[packetBitIndex];
         var transitionRow =
                 Objects.requireNonNull(
                                 rowFindersByChannel.get((int) (channelAndMessage >>> Integer.SIZE)))
-                        .transitionRowFor(hostStateId, (int) channelAndMessage);
+                        .transitionRowFor(receiverKey, (int) channelAndMessage);
         transitionRow.meet();
-        return packetGroup.transitionRowCache.put(hostStateId, packetBitIndex, transitionRow);
+        return packetGroup.transitionRowCache.put(receiverKey, packetBitIndex, transitionRow);
     }
 
     private void countVisits(
-            PacketGroup packetGroup, int hostStateId, long packetMask, long visitCount) {
+            PacketGroup packetGroup, int receiverKey, long packetMask, long visitCount) {
         for (long remainingBits = packetMask;
                 remainingBits != 0;
                 remainingBits &= remainingBits - 1) {
@@ -214,7 +232,7 @@ final class DeliveryMasks {
                     packetGroup.transitionRowCache.rowIdOf(
                             cacheEntryFor(
                                     packetGroup,
-                                    hostStateId,
+                                    receiverKey,
                                     Long.numberOfTrailingZeros(remainingBits))),
                     visitCount);
         }

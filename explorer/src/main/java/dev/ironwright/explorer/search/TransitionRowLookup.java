@@ -4,6 +4,7 @@ import dev.ironwright.explorer.rows.PacketSet;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.rows.StepInput;
+import dev.ironwright.explorer.tables.ReceiverKeys;
 import dev.ironwright.explorer.tables.Tables;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,10 @@ final class TransitionRowLookup {
     private final CoverageCounters coverageCounters;
     private final boolean usesRowCache;
     private final int firstKeySlot;
+
+    /// Provides the first key instead of that slot, for receiving steps with shared variables.
+    private final @Nullable ReceiverKeys receiverKeys;
+
     private final int secondKeySlot;
     private final StepInput.@Nullable PacketDelivery perPacketDelivery;
     private final StepInput.@Nullable InboxInterner inboxInterner;
@@ -52,6 +57,12 @@ final class TransitionRowLookup {
                                 || inboxInterner != null
                                 || rowSource.slots() <= 2);
         firstKeySlot = rowSource.slot(0);
+        var allReceiverKeys = transitionTables.rowTable().receiverKeys();
+        receiverKeys =
+                (perPacketDelivery != null || inboxInterner != null)
+                                && allReceiverKeys.readsShared(firstKeySlot)
+                        ? allReceiverKeys
+                        : null;
         secondKeySlot = rowSource.slots() > 1 ? rowSource.slot(1) : -1;
     }
 
@@ -127,9 +138,13 @@ final class TransitionRowLookup {
                 transitionRows.add(
                         perPacketDelivery
                                 .deliveryRowFinder()
-                                .transitionRowFor(state[firstKeySlot], messageId));
+                                .transitionRowFor(firstKeyIn(state), messageId));
             }
         }
+    }
+
+    private int firstKeyIn(int[] state) {
+        return receiverKeys == null ? state[firstKeySlot] : receiverKeys.keyIn(state, firstKeySlot);
     }
 
     private void addViaCache(
@@ -137,7 +152,7 @@ final class TransitionRowLookup {
             int[] state,
             int secondKey,
             EnabledTransitions enabledTransitions) {
-        int cacheEntry = rowCache.get(state[firstKeySlot], secondKey);
+        int cacheEntry = rowCache.get(firstKeyIn(state), secondKey);
         if (cacheEntry == TransitionRowCache.ABSENT_ENTRY) {
             addOnCacheMiss(rowCache, state, secondKey, enabledTransitions);
         } else {
@@ -164,12 +179,12 @@ final class TransitionRowLookup {
                 perPacketDelivery != null
                         ? perPacketDelivery
                                 .deliveryRowFinder()
-                                .transitionRowFor(state[firstKeySlot], secondKey)
+                                .transitionRowFor(firstKeyIn(state), secondKey)
                         : rowSource.row(withChannelContentIds(state));
         addRowTransitions(transitionRow, enabledTransitions);
         if (transitionRow != null && (transitionRow.wasMet() || rowCache == cacheByInboxKey)) {
             transitionRow.meet();
-            var _ = rowCache.put(state[firstKeySlot], secondKey, transitionRow);
+            var _ = rowCache.put(firstKeyIn(state), secondKey, transitionRow);
         }
     }
 

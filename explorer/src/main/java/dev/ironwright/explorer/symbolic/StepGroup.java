@@ -83,6 +83,9 @@ final class StepGroup {
                     changedLevels.set(levels.levelOfSlot(transitionTables.sharedSlot()));
             case null, default -> IntStream.of(readLevels).forEach(changedLevels::set);
         }
+        if (source.reads(transitionTables.sharedSlot())) {
+            changedLevels.set(levels.levelOfSlot(transitionTables.sharedSlot()));
+        }
         actorLevelIndex = changedLevels.nextSetBit(0);
         actorLevel = levels.get(actorLevelIndex);
         if (deliveryChannel != null && transitionTables.instance().setup().network().consumes()) {

@@ -166,7 +166,11 @@ final class StepInputs {
                 instanceof StepInput.PacketDelivery(var _, var channel, var deliveryRows)) {
             return source.applies(scratchState)
                     ? deliveryRows.transitionRowFor(
-                            scratchState[channel.to()], scratchState[channel.slot()])
+                            transitionTables
+                                    .rowTable()
+                                    .receiverKeys()
+                                    .keyIn(scratchState, channel.to()),
+                            scratchState[channel.slot()])
                     : null;
         }
         return source.row(scratchState);

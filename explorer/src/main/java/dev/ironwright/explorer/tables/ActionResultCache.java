@@ -9,7 +9,6 @@ import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.LocalCell.LocalMove;
 import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.explorer.steps.StepErrors;
-import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Outcome;
@@ -82,13 +81,24 @@ final class ActionResultCache {
     }
 
     /// Returns the cell for a key, evaluating the action on a cache miss.
-    LocalCell getOrEvaluate(LocalCell.Key resultKey, Object state, Object actionInput) {
+    LocalCell getOrEvaluate(LocalCell.Key resultKey, Object state, Object unfilteredInput) {
         assert Thread.holdsLock(transitionTables);
         var cachedResult = resultsByKey.get(resultKey);
         if (cachedResult != null) {
             return cachedResult;
         }
         var action = transitionTables.instance().actions().get(resultKey.action());
+        var actionInput = unfilteredInput;
+        if (action.type().hasSharedComponent()) {
+            action =
+                    new BoundAction(
+                            action.type(),
+                            action.type()
+                                    .withShared(
+                                            action.action(),
+                                            transitionTables.shared(resultKey.shared())));
+            actionInput = InboxActions.selectReadPackets(invoker, action.action(), unfilteredInput);
+        }
         var unconstrainedOutcome =
                 invoker.invoke(action.action(), state, actionInput, hostContextOf(resultKey));
         var outcome =
@@ -304,13 +314,14 @@ final class ActionResultCache {
                     event);
         }
         if (move.shared().isPresent()
-                && !(action.action() instanceof HostSharedAction<?, ?>)
+                && action.type().shared().isEmpty()
                 && !(action.action() instanceof PairAction<?, ?>)) {
             throw Mistake.malformed(
                     action.action().getClass(),
                     "the shared variables are written without being read by the action "
                             + action.type().name(),
-                    "Implement HostSharedAction, whose step receives the shared variables.");
+                    "Implement HostSharedAction, whose step receives the shared variables, or give"
+                            + " a receiving action a component of their type.");
         }
         var messagesByDestination = new TreeMap<Integer, List<Message>>();
         var sentPackets = new ArrayList<Packet<?>>();

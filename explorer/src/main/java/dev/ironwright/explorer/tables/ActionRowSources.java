@@ -68,7 +68,8 @@ record ActionRowSources(Tables transitionTables, ActionTransitionTable table) {
     }
 
     private RowSource deliveryRowSource(Channel channel) {
-        int[] inputSlots = {channel.to(), channel.slot()};
+        int[] inputSlots =
+                withSharedSlotIfRead(channel.to(), IntStream.of(channel.to(), channel.slot()));
         var rowSource =
                 new RowSource(inputSlots, state -> table.deliveryRow(channel, state))
                         .by(channel.to())
@@ -79,7 +80,8 @@ record ActionRowSources(Tables transitionTables, ActionTransitionTable table) {
                         new StepInput.PacketDelivery(
                                 table.deliveryTransitions().receiveActionIndexes(channel.to()),
                                 channel,
-                                (state, messageId) -> table.packetRow(channel, state, messageId)));
+                                (receiverKey, messageId) ->
+                                        table.packetRow(channel, receiverKey, messageId)));
     }
 
     private void addSharedSources(List<RowSource> rowSources) {
@@ -130,9 +132,17 @@ record ActionRowSources(Tables transitionTables, ActionTransitionTable table) {
     private int[] inboxSlots(HostInboxAction inboxAction) {
         var incomingChannels =
                 Stream.of(transitionTables.channels()).filter(inboxAction.reader()::readsChannel);
-        return IntStream.concat(
+        return withSharedSlotIfRead(
+                inboxAction.hostIndex(),
+                IntStream.concat(
                         IntStream.of(inboxAction.hostIndex()),
-                        incomingChannels.mapToInt(Channel::slot))
-                .toArray();
+                        incomingChannels.mapToInt(Channel::slot)));
+    }
+
+    private int[] withSharedSlotIfRead(int receiverIndex, IntStream inputSlots) {
+        return table.receiverKeys.readsShared(receiverIndex)
+                ? IntStream.concat(inputSlots, IntStream.of(transitionTables.sharedSlot()))
+                        .toArray()
+                : inputSlots.toArray();
     }
 }

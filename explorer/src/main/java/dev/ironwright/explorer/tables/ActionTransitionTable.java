@@ -26,7 +26,8 @@ import java.util.stream.IntStream;
 ///
 /// There are seven kinds of input: a host state alone, or with an incoming channel, an inbox,
 /// another host's state or the shared variables; and the shared variables alone, or with the
-/// states of all hosts of a role.
+/// states of all hosts of a role. With a channel or an inbox, the host state is given by its
+/// [receiver key][ReceiverKeys], which may include the shared variables.
 final class ActionTransitionTable {
 
     private final Tables transitionTables;
@@ -48,6 +49,7 @@ final class ActionTransitionTable {
     final List<HostPair> hostPairs;
     private final TransitionRowStore rowStore;
     private final int clockTick;
+    final ReceiverKeys receiverKeys;
 
     /// @param clockTick the clock value that the actions read, or [ActionTicks#ANY_TICK]
     /// @param hostsReaders the readers of the `ReadHosts` actions
@@ -56,7 +58,9 @@ final class ActionTransitionTable {
             ActionResultCache actionResultCache,
             TransitionRowStore rowStore,
             int clockTick,
-            List<HostStatesInterner> hostsReaders) {
+            List<HostStatesInterner> hostsReaders,
+            ReceiverKeys receiverKeys) {
+        this.receiverKeys = receiverKeys;
         this.transitionTables = transitionTables;
         this.actionResultCache = actionResultCache;
         transitionAppender = new TransitionAppender(transitionTables, actionResultCache);
@@ -66,7 +70,8 @@ final class ActionTransitionTable {
         localActionsByHost =
                 ActionsByHost.actionIndexesByHost(instance, HostAction.class, clockTick);
         deliveryTransitions =
-                new DeliveryTransitions(transitionTables, actionResultCache, clockTick);
+                new DeliveryTransitions(
+                        transitionTables, actionResultCache, receiverKeys, clockTick);
         sharedActionsByHost =
                 ActionsByHost.actionIndexesByHost(instance, HostSharedAction.class, clockTick);
         hostsWithLocalActions = ActionsByHost.hostsWithActions(localActionsByHost);
@@ -156,12 +161,15 @@ final class ActionTransitionTable {
         int channelContentId = channel.whatMatters(state[channel.slot()]);
         return channelContentId == 0
                 ? null
-                : channelContentRow(channel, state[channel.to()], channelContentId);
+                : channelContentRow(
+                        channel, receiverKeys.keyIn(state, channel.to()), channelContentId);
     }
 
     Row inboxRow(HostInboxAction inboxAction, int[] state) {
         return inboxRowById(
-                inboxAction, state[inboxAction.hostIndex()], inboxAction.reader().inboxIdIn(state));
+                inboxAction,
+                receiverKeys.keyIn(state, inboxAction.hostIndex()),
+                inboxAction.reader().inboxIdIn(state));
     }
 
     Row localRow(int hostIndex, int hostStateId) {
@@ -169,25 +177,25 @@ final class ActionTransitionTable {
         return cachedRow != null ? cachedRow : buildLocalRow(hostIndex, hostStateId);
     }
 
-    private Row channelContentRow(Channel channel, int hostStateId, int channelContentId) {
-        var cachedRow = rowStore.lookup(channelRows(channel), hostStateId, channelContentId);
+    private Row channelContentRow(Channel channel, int receiverKey, int channelContentId) {
+        var cachedRow = rowStore.lookup(channelRows(channel), receiverKey, channelContentId);
         return cachedRow != null
                 ? cachedRow
-                : buildChannelRow(channel, hostStateId, channelContentId);
+                : buildChannelRow(channel, receiverKey, channelContentId);
     }
 
-    Row packetRow(Channel channel, int hostStateId, int messageId) {
-        var cachedRow = rowStore.lookup(packetRows(channel), hostStateId, messageId);
-        return cachedRow != null ? cachedRow : buildPacketRow(channel, hostStateId, messageId);
+    Row packetRow(Channel channel, int receiverKey, int messageId) {
+        var cachedRow = rowStore.lookup(packetRows(channel), receiverKey, messageId);
+        return cachedRow != null ? cachedRow : buildPacketRow(channel, receiverKey, messageId);
     }
 
     private RowMap packetRows(Channel channel) {
         return channel.packetRows(clockTick);
     }
 
-    private Row inboxRowById(HostInboxAction inboxAction, int hostStateId, int inboxId) {
-        var cachedRow = rowStore.lookup(inboxAction.transitionRows(), hostStateId, inboxId);
-        return cachedRow != null ? cachedRow : buildInboxRow(inboxAction, hostStateId, inboxId);
+    private Row inboxRowById(HostInboxAction inboxAction, int receiverKey, int inboxId) {
+        var cachedRow = rowStore.lookup(inboxAction.transitionRows(), receiverKey, inboxId);
+        return cachedRow != null ? cachedRow : buildInboxRow(inboxAction, receiverKey, inboxId);
     }
 
     Row hostPairRow(HostPair hostPair, int hostStateId, int partnerStateId) {
@@ -351,61 +359,50 @@ final class ActionTransitionTable {
         }
     }
 
-    Row buildInboxRow(HostInboxAction inboxAction, int hostStateId, int inboxId) {
+    Row buildInboxRow(HostInboxAction inboxAction, int receiverKey, int inboxId) {
         synchronized (transitionTables) {
-            var cachedRow = rowStore.lookup(inboxAction.transitionRows(), hostStateId, inboxId);
+            var cachedRow = rowStore.lookup(inboxAction.transitionRows(), receiverKey, inboxId);
             if (cachedRow != null) {
                 return cachedRow;
             }
             var rowBuilder = newRowBuilder(inboxAction.hostIndex(), -1).markReadsInbox();
-            var actorState = transitionTables.states(inboxAction.hostIndex()).value(hostStateId);
-            var resultKey =
-                    new LocalCell.Key(
-                            inboxAction.actionIndex(),
-                            inboxAction.hostIndex(),
-                            hostStateId,
-                            inboxId);
-            transitionAppender.addTransitions(
-                    rowBuilder,
-                    new TransitionSource(hostStateId, -1, -1, 0),
-                    actionResultCache.getAndMarkReached(
-                            resultKey, actorState, inboxAction.reader().inboxWithId(inboxId)));
+            deliveryTransitions.addInboxTransitions(rowBuilder, inboxAction, receiverKey, inboxId);
             var storedRow =
                     rowStore.putIfAbsent(
-                            inboxAction.transitionRows(), hostStateId, inboxId, rowBuilder);
+                            inboxAction.transitionRows(), receiverKey, inboxId, rowBuilder);
             return recordInJournal(
-                    EntryKind.INBOX, inboxAction.readerIndex(), hostStateId, inboxId, storedRow);
+                    EntryKind.INBOX, inboxAction.readerIndex(), receiverKey, inboxId, storedRow);
         }
     }
 
-    Row buildChannelRow(Channel channel, int hostStateId, int channelContentId) {
+    Row buildChannelRow(Channel channel, int receiverKey, int channelContentId) {
         synchronized (transitionTables) {
-            var cachedRow = rowStore.lookup(channelRows(channel), hostStateId, channelContentId);
+            var cachedRow = rowStore.lookup(channelRows(channel), receiverKey, channelContentId);
             if (cachedRow != null) {
                 return cachedRow;
             }
             var rowBuilder = newRowBuilder(channel.to(), channel.slot());
-            deliveryTransitions.addTransitions(rowBuilder, channel, hostStateId, channelContentId);
+            deliveryTransitions.addTransitions(rowBuilder, channel, receiverKey, channelContentId);
             var storedRow =
                     rowStore.putIfAbsent(
-                            channelRows(channel), hostStateId, channelContentId, rowBuilder);
+                            channelRows(channel), receiverKey, channelContentId, rowBuilder);
             return recordInJournal(
-                    EntryKind.CHANNEL, channel.slot(), hostStateId, channelContentId, storedRow);
+                    EntryKind.CHANNEL, channel.slot(), receiverKey, channelContentId, storedRow);
         }
     }
 
-    Row buildPacketRow(Channel channel, int hostStateId, int messageId) {
+    Row buildPacketRow(Channel channel, int receiverKey, int messageId) {
         synchronized (transitionTables) {
-            var cachedRow = rowStore.lookup(packetRows(channel), hostStateId, messageId);
+            var cachedRow = rowStore.lookup(packetRows(channel), receiverKey, messageId);
             if (cachedRow != null) {
                 return cachedRow;
             }
             var rowBuilder = newRowBuilder(channel.to(), channel.slot());
-            deliveryTransitions.addPacketDelivery(rowBuilder, channel, hostStateId, messageId);
+            deliveryTransitions.addPacketDelivery(rowBuilder, channel, receiverKey, messageId);
             var storedRow =
-                    rowStore.putIfAbsent(packetRows(channel), hostStateId, messageId, rowBuilder);
+                    rowStore.putIfAbsent(packetRows(channel), receiverKey, messageId, rowBuilder);
             return recordInJournal(
-                    EntryKind.PACKET, channel.slot(), hostStateId, messageId, storedRow);
+                    EntryKind.PACKET, channel.slot(), receiverKey, messageId, storedRow);
         }
     }
 

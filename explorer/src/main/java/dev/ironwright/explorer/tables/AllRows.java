@@ -21,6 +21,7 @@ public final class AllRows {
 
     private final Tables transitionTables;
     private final TransitionRowStore transitionRows;
+    private final ReceiverKeys receiverKeys;
     private final ActionTransitionTable untimedTable;
     private final List<ActionTransitionTable> tablesByTick = new ArrayList<>();
     private final List<HostStatesInterner> hostsReaders;
@@ -29,6 +30,7 @@ public final class AllRows {
 
     AllRows(Tables transitionTables, ActionResultCache actionResultCache, int evictionInterval) {
         this.transitionTables = transitionTables;
+        receiverKeys = new ReceiverKeys(transitionTables);
         var capacity = Capacity.of(transitionTables.instance().setup());
         capacityFilter =
                 capacity.isPresent()
@@ -44,18 +46,29 @@ public final class AllRows {
                         actionResultCache,
                         transitionRows,
                         ActionTicks.ANY_TICK,
-                        hostsReaders);
+                        hostsReaders,
+                        receiverKeys);
         tablesByTick.add(untimedTable);
         for (int tick = 0; tick < tickCount; tick++) {
             tablesByTick.add(
                     new ActionTransitionTable(
-                            transitionTables, actionResultCache, transitionRows, tick, List.of()));
+                            transitionTables,
+                            actionResultCache,
+                            transitionRows,
+                            tick,
+                            List.of(),
+                            receiverKeys));
         }
         environmentTable =
                 transitionTables.hasEnvironment()
                         ? new FaultTransitionTable(
                                 transitionTables, actionResultCache, transitionRows, tablesByTick)
                         : null;
+    }
+
+    /// Returns the first keys of the rows of receiving steps.
+    public ReceiverKeys receiverKeys() {
+        return receiverKeys;
     }
 
     /// Returns the rows of actions that read no clock.

@@ -5,6 +5,7 @@ import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.tables.InboxActions.HostInboxAction;
 import dev.ironwright.explorer.tables.TransitionAppender.TransitionSource;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Receive;
@@ -15,18 +16,23 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Builds the transitions for the packets in a channel: their deliveries and, on a lossy
-/// network, their losses.
+/// network, their losses. Also builds those of the actions that read an inbox.
 final class DeliveryTransitions {
 
     private final Tables transitionTables;
     private final ActionResultCache actionResultCache;
     private final TransitionAppender transitionAppender;
     private final Instance instance;
+    private final ReceiverKeys receiverKeys;
     private final int[][] receiveActionsByHost;
 
     /// @param clockTick the clock value that the actions read, or [ActionTicks#ANY_TICK]
     DeliveryTransitions(
-            Tables transitionTables, ActionResultCache actionResultCache, int clockTick) {
+            Tables transitionTables,
+            ActionResultCache actionResultCache,
+            ReceiverKeys receiverKeys,
+            int clockTick) {
+        this.receiverKeys = receiverKeys;
         this.transitionTables = transitionTables;
         this.actionResultCache = actionResultCache;
         transitionAppender = new TransitionAppender(transitionTables, actionResultCache);
@@ -42,7 +48,7 @@ final class DeliveryTransitions {
 
     /// Adds the transitions for a channel content and a receiver state.
     void addTransitions(
-            Row.Builder rowBuilder, Channel channel, int receiverStateId, int channelContentId) {
+            Row.Builder rowBuilder, Channel channel, int receiverKey, int channelContentId) {
         assert Thread.holdsLock(transitionTables);
         var network = instance.setup().network();
         var messageIds = channel.content(channelContentId);
@@ -50,7 +56,7 @@ final class DeliveryTransitions {
         for (int packetIndex = 0; packetIndex < deliverableCount; packetIndex++) {
             if (packetIndex == 0
                     || messageIds.get(packetIndex) != messageIds.get(packetIndex - 1)) {
-                addDeliveryAt(rowBuilder, channel, receiverStateId, channelContentId, packetIndex);
+                addDeliveryAt(rowBuilder, channel, receiverKey, channelContentId, packetIndex);
             }
         }
         if (includesPacketLosses()) {
@@ -61,7 +67,7 @@ final class DeliveryTransitions {
     private void addDeliveryAt(
             Row.Builder rowBuilder,
             Channel channel,
-            int receiverStateId,
+            int receiverKey,
             int channelContentId,
             int packetIndex) {
         int messageId = channel.content(channelContentId).get(packetIndex);
@@ -76,18 +82,49 @@ final class DeliveryTransitions {
                 rowBuilder,
                 channel,
                 messageId,
-                new TransitionSource(receiverStateId, remainingContentId, -1, fingerprintDelta));
+                sourceOf(channel.to(), receiverKey, remainingContentId, fingerprintDelta));
     }
 
     /// Adds the transitions that receive one packet, whatever else the channel contains.
     void addPacketDelivery(
-            Row.Builder rowBuilder, Channel channel, int receiverStateId, int messageId) {
+            Row.Builder rowBuilder, Channel channel, int receiverKey, int messageId) {
         assert Thread.holdsLock(transitionTables);
         if (instance.setup().network().consumes()) {
             rowBuilder.consumingMessage(messageId);
         }
         addReceiveTransitions(
-                rowBuilder, channel, messageId, new TransitionSource(receiverStateId, -1, -1, 0));
+                rowBuilder, channel, messageId, sourceOf(channel.to(), receiverKey, -1, 0));
+    }
+
+    /// Adds the transitions of an action that reads an inbox.
+    void addInboxTransitions(
+            Row.Builder rowBuilder, HostInboxAction inboxAction, int receiverKey, int inboxId) {
+        int hostIndex = inboxAction.hostIndex();
+        var transitionSource = sourceOf(hostIndex, receiverKey, -1, 0);
+        // The cell is evicted with its row, so it has the row's key even if it reads less.
+        var resultKey =
+                new LocalCell.Key(
+                        inboxAction.actionIndex(),
+                        hostIndex,
+                        transitionSource.hostStateId(),
+                        inboxId,
+                        transitionSource.sharedStateId());
+        transitionAppender.addTransitions(
+                rowBuilder,
+                transitionSource,
+                actionResultCache.getAndMarkReached(
+                        resultKey,
+                        transitionTables.state(hostIndex, resultKey.state()),
+                        inboxAction.reader().inboxWithId(inboxId)));
+    }
+
+    private TransitionSource sourceOf(
+            int hostIndex, int receiverKey, int remainingContentId, long fingerprintDelta) {
+        return new TransitionSource(
+                receiverKeys.hostStateId(hostIndex, receiverKey),
+                remainingContentId,
+                receiverKeys.sharedStateId(hostIndex, receiverKey),
+                fingerprintDelta);
     }
 
     private void addReceiveTransitions(
@@ -104,7 +141,13 @@ final class DeliveryTransitions {
             if (acceptsMessage(actionIndex, packet.message())) {
                 var resultKey =
                         new LocalCell.Key(
-                                actionIndex, hostIndex, transitionSource.hostStateId(), inputKey);
+                                actionIndex,
+                                hostIndex,
+                                transitionSource.hostStateId(),
+                                inputKey,
+                                instance.actions().get(actionIndex).type().hasSharedComponent()
+                                        ? transitionSource.sharedStateId()
+                                        : -1);
                 transitionAppender.addTransitions(
                         rowBuilder,
                         transitionSource,

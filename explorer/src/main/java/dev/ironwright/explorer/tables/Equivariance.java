@@ -229,13 +229,16 @@ public final class Equivariance {
                 inboxFilterCheck
                         .findReader(resultKey.action(), resultKey.host())
                         .permutedInboxId((int) resultKey.read(), swapMapping, permutedReader);
-        return actionResultFor(
-                actionIndex,
-                hostIndex,
-                stateId,
-                inboxId,
-                actorState,
-                permutedReader.inboxWithId(inboxId));
+        var permutedKey =
+                new LocalCell.Key(
+                        actionIndex,
+                        hostIndex,
+                        stateId,
+                        inboxId,
+                        permutedSharedId(resultKey, swapMapping));
+        return transitionTables
+                .actionResultCache()
+                .getOrEvaluate(permutedKey, actorState, permutedReader.inboxWithId(inboxId));
     }
 
     private LocalCell evaluatePermutedPair(
@@ -272,13 +275,22 @@ public final class Equivariance {
         var permutedChannel = transitionTables.channelAt(swapMapping.permutedSlot(channel.slot()));
         int messageId = swapMapping.permutedMessageId(channel, (int) resultKey.read());
         long inputKey = (long) permutedChannel.slot() << Integer.SIZE | messageId;
-        return actionResultFor(
-                actionIndex,
-                hostIndex,
-                stateId,
-                inputKey,
-                actorState,
-                permutedChannel.packet(messageId));
+        var permutedKey =
+                new LocalCell.Key(
+                        actionIndex,
+                        hostIndex,
+                        stateId,
+                        inputKey,
+                        permutedSharedId(resultKey, swapMapping));
+        return transitionTables
+                .actionResultCache()
+                .getOrEvaluate(permutedKey, actorState, permutedChannel.packet(messageId));
+    }
+
+    private int permutedSharedId(LocalCell.Key resultKey, Images swapMapping) {
+        return resultKey.shared() < 0
+                ? -1
+                : swapMapping.id(transitionTables.sharedSlot(), resultKey.shared());
     }
 
     private LocalCell actionResultFor(

@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.tables.Journal.EntryKind;
+import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
@@ -244,10 +245,18 @@ public final class Images {
                     .forEach(i -> indexByAction.put(boundActions.get(i), i));
         }
         var boundAction = transitionTables.instance().actions().get(actionIndex);
+        var actionType = boundAction.type();
+        // Only values can be renamed, so a shared component holds one meanwhile.
+        var completeAction =
+                actionType.hasSharedComponent()
+                        ? actionType.withShared(
+                                boundAction.action(),
+                                transitionTables.instance().setup().shared().getFirst())
+                        : boundAction.action();
         var permutedAction =
                 new BoundAction(
-                        boundAction.type(),
-                        (dev.ironwright.protocols.Action<?>) renaming.apply(boundAction.action()));
+                        actionType,
+                        actionType.withShared((Action<?>) renaming.apply(completeAction), null));
         return indexByAction.getOrDefault(permutedAction, -1);
     }
 }

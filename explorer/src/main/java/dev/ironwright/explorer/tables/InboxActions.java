@@ -2,7 +2,10 @@ package dev.ironwright.explorer.tables;
 
 import dev.ironwright.explorer.environment.ActionTicks;
 import dev.ironwright.explorer.rows.RowMap;
+import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.explorer.steps.StepErrors;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.model.Instance;
@@ -79,14 +82,46 @@ public final class InboxActions {
     private <M extends Message> Predicate<Message> messageFilterOf(
             BoundAction boundAction, ReadInbox<?, M> inboxAction) {
         var messageType = boundAction.type().message().orElseThrow();
-        return message ->
-                messageType.isInstance(message)
-                        && invokeFilter(
-                                inboxAction.getClass(), () -> inboxAction.reads((M) message));
+        if (boundAction.type().hasSharedComponent()) {
+            // The filter may read the shared variables, so selectReadPackets applies it.
+            return messageType::isInstance;
+        }
+        return message -> {
+            if (!messageType.isInstance(message)) {
+                return false;
+            }
+            synchronized (transitionTables) {
+                return invokeFilter(
+                        transitionTables.invoker(),
+                        inboxAction.getClass(),
+                        () -> inboxAction.reads((M) message));
+            }
+        };
     }
 
-    private boolean invokeFilter(Class<?> actionClass, Supplier<Boolean> filterCall) {
-        return transitionTables.invoke(
+    /// Returns the input of an action whose shared component is set: a packet unchanged, and of
+    /// an inbox only the packets that [ReadInbox#reads] selects.
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    public static Object selectReadPackets(
+            ModelInvoker invoker, Action<?> action, Object unfilteredInput) {
+        if (!(action instanceof ReadInbox inboxAction
+                && unfilteredInput instanceof Inbox<?> inbox)) {
+            return unfilteredInput;
+        }
+        var readPackets =
+                inbox.stream()
+                        .filter(packet ->
+                                invokeFilter(
+                                        invoker,
+                                        action.getClass(),
+                                        () -> inboxAction.reads(packet.message())))
+                        .toList();
+        return new Inbox(inbox.host(), readPackets);
+    }
+
+    private static boolean invokeFilter(
+            ModelInvoker invoker, Class<?> actionClass, Supplier<Boolean> filterCall) {
+        return invoker.invoke(
                 actionClass,
                 "reads",
                 filterCall,

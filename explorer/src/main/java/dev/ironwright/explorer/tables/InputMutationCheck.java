@@ -32,6 +32,13 @@ final class InputMutationCheck {
         assert Thread.holdsLock(transitionTables);
         var resultKey = actionResult.key();
         int inputId = (int) resultKey.read();
+        if (resultKey.shared() >= 0
+                && !isValueUnchanged(
+                        transitionTables.sharedSlot(),
+                        transitionTables.sharedValues(),
+                        resultKey.shared())) {
+            return false;
+        }
         return switch (actionResult.action().action()) {
             case SharedAction<?> _ ->
                     isValueUnchanged(

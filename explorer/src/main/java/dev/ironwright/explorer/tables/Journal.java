@@ -63,7 +63,9 @@ public final class Journal {
         /// The row of one packet and the receiver's state.
         PACKET,
         /// A channel's content after a packet was received.
-        TAKEN
+        TAKEN,
+        /// The key of a host's state and the shared variables; see [ReceiverKeys].
+        RECEIVER_KEY
     }
 
     /// One journaled computation, with its arguments and result hashes.

@@ -63,6 +63,7 @@ final class JournalReplay {
                                 transitionTables.channelAt(entry.firstArgument()),
                                 entry.secondArgument(),
                                 entry.thirdArgument());
+
                 case GHOST ->
                         ghostTable.ghostIdAfter(
                                 entry.firstArgument(), ghostTable.event(entry.secondArgument()));
@@ -79,7 +80,8 @@ final class JournalReplay {
                         CRASH,
                         CHANNEL_FAULTS,
                         HOST_STATES,
-                        HOSTS ->
+                        HOSTS,
+                        RECEIVER_KEY ->
                         rowTables.replayJournalEntry(entry);
                 case IMAGE_SLOT, IMAGE, IMAGE_MESSAGE ->
                         transitionTables
@@ -121,6 +123,7 @@ final class JournalReplay {
                     ALONE,
                     HOST_STATES,
                     HOSTS,
+                    RECEIVER_KEY,
                     SYMMETRY_CHECK ->
                     describeFirstDifference(entry, replayedEntry);
         };

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.tables;
 
+import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.rows.RowMap;
 
@@ -31,14 +32,10 @@ final class TransitionRowRebuilder {
             case OWN -> hostTable.buildLocalRow(firstArgument, secondArgument);
             case CHANNEL ->
                     hostTable.buildChannelRow(
-                            transitionTables.channelAt(firstArgument),
-                            secondArgument,
-                            thirdArgument);
+                            channelAt(firstArgument), secondArgument, thirdArgument);
             case PACKET ->
                     hostTable.buildPacketRow(
-                            transitionTables.channelAt(firstArgument),
-                            secondArgument,
-                            thirdArgument);
+                            channelAt(firstArgument), secondArgument, thirdArgument);
             case INBOX ->
                     hostTable.buildInboxRow(
                             hostTable.inboxActions[firstArgument], secondArgument, thirdArgument);
@@ -52,8 +49,7 @@ final class TransitionRowRebuilder {
                     hostTable
                             .inboxActions[firstArgument]
                             .reader()
-                            .filteredContentId(
-                                    transitionTables.channelAt(secondArgument), thirdArgument);
+                            .filteredContentId(channelAt(secondArgument), thirdArgument);
             case FOLDED ->
                     hostTable
                             .inboxActions[firstArgument]
@@ -72,14 +68,17 @@ final class TransitionRowRebuilder {
             case CHANNEL_FAULTS ->
                     rowTable.environmentTable()
                             .buildChannelFaultRow(
-                                    transitionTables.channelAt(firstArgument),
-                                    secondArgument,
-                                    thirdArgument);
+                                    channelAt(firstArgument), secondArgument, thirdArgument);
+            case RECEIVER_KEY -> rowTable.receiverKeys().internPair(firstArgument, secondArgument);
             case INITIAL, SENT, TAKEN, GHOST, IMAGE_SLOT, IMAGE, IMAGE_MESSAGE, SYMMETRY_CHECK ->
                     throw new IllegalArgumentException(
                             "expected a journal entry for a table row, but found "
                                     + journalEntry.entryKind());
         }
+    }
+
+    private Channel channelAt(int slot) {
+        return transitionTables.channelAt(slot);
     }
 
     /// Rebuilds the evicted rows.
@@ -113,7 +112,8 @@ final class TransitionRowRebuilder {
         for (var inboxAction : hostTable.inboxActions) {
             restoreEvictedRows(
                     inboxAction.transitionRows(),
-                    (stateId, inboxId) -> hostTable.buildInboxRow(inboxAction, stateId, inboxId));
+                    (receiverKey, inboxId) ->
+                            hostTable.buildInboxRow(inboxAction, receiverKey, inboxId));
         }
     }
 

@@ -154,7 +154,11 @@ public final class Steps {
                 for (int host = 0; host < state.hosts().size(); host++) {
                     if (action.type().state().isInstance(state.host(host))
                             && mayAct(action, state, instance.hosts().get(host))) {
-                        all.addAll(hostSteps(action, state, host));
+                        all.addAll(
+                                hostSteps(
+                                        ReferenceSharedComponents.bind(action, state),
+                                        state,
+                                        host));
                     }
                 }
             }
@@ -344,6 +348,14 @@ public final class Steps {
         for (var move : moves(invoke(invocation), invocation.self)) {
             var changes = new ArrayList<Change<?>>();
             changes.add(new Change<>(id, invocation.self, move.next()));
+            ReferenceSharedComponents.sharedValueIn(invocation.action, instance)
+                    .filter(_ ->
+                            invocation.action instanceof Receive
+                                    || invocation.action instanceof ReadInbox)
+                    .ifPresent(before ->
+                            changes.add(
+                                    ReferenceStepConstraints.ofShared(
+                                            before, move.shared().orElse(before))));
             if (invocation.action instanceof HostSharedAction<?, ?>) {
                 changes.add(
                         ReferenceStepConstraints.ofShared(

@@ -271,6 +271,9 @@ final class LoggedStepMatcher {
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
                                         "the model has no action named " + actionName));
+        if (actionType.hasSharedComponent()) {
+            throw sharedStateError(actionName);
+        }
         return constructAction(actionType, parameters.asList().iterator());
     }
 
@@ -311,11 +314,15 @@ final class LoggedStepMatcher {
                     typedAction.step(
                             hostState, buildInbox(typedAction, hostIndex, inbox), hostContext);
             case PairAction _, HostSharedAction _, SharedAction _, ReadHosts _ ->
-                    throw new IllegalArgumentException(
-                            "running hosts communicate only by packets, but shared"
-                                    + " state is accessed by the logged action "
-                                    + action.getClass().getSimpleName());
+                    throw sharedStateError(action.getClass().getSimpleName());
         };
+    }
+
+    private static IllegalArgumentException sharedStateError(String actionName) {
+        return new IllegalArgumentException(
+                "running hosts communicate only by packets, but shared state is accessed by the"
+                        + " logged action "
+                        + actionName);
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})

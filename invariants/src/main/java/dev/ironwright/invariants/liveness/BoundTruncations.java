@@ -185,10 +185,11 @@ final class BoundTruncations {
     /// Returns true if the action's outcome may change the global state. The test is
     /// conservative: false means that the outcome is certainly a stuttering step.
     private boolean changesState(LocalCell actionResult, Outcome.Move<?> actionOutcome) {
+        var action = actionResult.action();
         var otherInput =
                 actionResult.read() instanceof At<?> otherHostState
                         ? otherHostState.state()
-                        : actionResult.read();
+                        : action.type().sharedValueIn(action.action()).orElse(actionResult.read());
         return !actionOutcome.next().equals(actionResult.state())
                 || !actionOutcome.sent().isEmpty()
                 || !actionOutcome.shared().orElse(otherInput).equals(otherInput)

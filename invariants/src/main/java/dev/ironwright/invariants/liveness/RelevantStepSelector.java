@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +27,12 @@ final class RelevantStepSelector {
 
     private static final int NO_STEP = -1;
 
+    private final Instance modelInstance;
     private final List<Step> steps;
     private final ActionRelevance actionRelevance;
 
-    RelevantStepSelector(Trace trace, ActionRelevance actionRelevance) {
+    RelevantStepSelector(Instance modelInstance, Trace trace, ActionRelevance actionRelevance) {
+        this.modelInstance = modelInstance;
         steps = trace.transitions().stream().map(Trace.Transition::step).toList();
         this.actionRelevance = actionRelevance;
     }
@@ -74,8 +77,14 @@ final class RelevantStepSelector {
                 && steps.stream()
                         .anyMatch(step ->
                                 step instanceof Step.Taken takenStep
-                                        && takenStep.action().equals(disabledAction.action())
+                                        && isSameAction(takenStep.action(), disabledAction)
                                         && takenStep.received().equals(disabledAction.packet()));
+    }
+
+    private boolean isSameAction(Action<?> takenAction, Disabled disabledAction) {
+        return modelInstance
+                .withoutSharedValue(takenAction)
+                .equals(modelInstance.withoutSharedValue(disabledAction.action()));
     }
 
     private boolean isObstacle(Disabled disabledAction) {
@@ -84,7 +93,9 @@ final class RelevantStepSelector {
                         .noneMatch(step ->
                                 disabledAction.packet().isEmpty()
                                         && actionOf(step)
-                                                .equals(Optional.of(disabledAction.action()))
+                                                .filter(action ->
+                                                        isSameAction(action, disabledAction))
+                                                .isPresent()
                                         && disabledAction.host().equals(hostOf(step)));
     }
 

@@ -84,7 +84,7 @@ public final class UnreachedGoalExplainer {
                         new SuccessorBuffer(stateGraph),
                         new FairnessConditions(List.of()));
         var pathTrace = traceBuilder.buildTrace(stateGraph.pathTo(closestStateIndex), List.of());
-        var relevantSteps = new RelevantStepSelector(pathTrace, actionRelevance);
+        var relevantSteps = new RelevantStepSelector(modelInstance, pathTrace, actionRelevance);
         var closestBlockedActions =
                 relevantSteps.closestBlockedActions(blockedActions(closestStateIndex));
         var trace =

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.reduction;
 
+import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.reduction.IoEvent.LoggedPacket;
@@ -7,6 +8,7 @@ import dev.ironwright.invariants.reduction.IoEvent.PacketReceived;
 import dev.ironwright.invariants.reduction.IoEvent.PacketSent;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.model.Records;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,12 +50,33 @@ public final class RandomIoInterleaver {
     /// one.
     public static Optional<String> unsupportedReason(Trace trace, Network network) {
         for (int i = 0; i < trace.transitions().size(); i++) {
-            var unsupportedReason = unsupportedReason(trace.transitions().get(i).step(), network);
+            var step = trace.transitions().get(i).step();
+            var stateBefore = i == 0 ? trace.initial() : trace.transitions().get(i - 1).after();
+            var unsupportedReason =
+                    hasSharedComponent(step, stateBefore)
+                            ? Reducibility.READS_SHARED_VARIABLES.irreducibleReason()
+                            : unsupportedReason(step, network);
             if (unsupportedReason.isPresent()) {
                 return Optional.of("step %d: %s".formatted(i + 2, unsupportedReason.get()));
             }
         }
         return Optional.empty();
+    }
+
+    /// Returns true if the step receives a packet and its action holds the shared variables.
+    private static boolean hasSharedComponent(Step step, GlobalState stateBefore) {
+        return step instanceof Step.Taken takenStep
+                && takenStep.received().isPresent()
+                && Records.components(takenStep.action().getClass()).stream()
+                        .filter(component ->
+                                component.getType().isRecord() || component.getType().isSealed())
+                        .anyMatch(component ->
+                                stateBefore
+                                        .shared()
+                                        .equals(
+                                                Optional.of(
+                                                        Records.get(
+                                                                component, takenStep.action()))));
     }
 
     private static Optional<String> unsupportedReason(Step step, Network network) {

@@ -6,6 +6,7 @@ import dev.ironwright.protocols.PairAction;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.SharedAction;
+import dev.ironwright.protocols.model.ActionType;
 
 import java.util.Optional;
 
@@ -49,6 +50,13 @@ public enum Reducibility {
         return usesSharedVariables || !HostAction.class.isAssignableFrom(actionClass)
                 ? READS_SHARED_VARIABLES
                 : SENDS;
+    }
+
+    /// Classifies an action of a model, which may receive and also use the shared variables.
+    public static Reducibility ofAction(ActionType actionType) {
+        return actionType.shared().isPresent()
+                ? READS_SHARED_VARIABLES
+                : ofAction(actionType.record());
     }
 
     /// Describes the operations of such a step, in order.

@@ -135,7 +135,7 @@ public record TotalityReport(
                     stutterCount,
                     disabledCountsByReason,
                     !hasFailed,
-                    Reducibility.ofAction(actionType.record()));
+                    Reducibility.ofAction(actionType));
         }
     }
 }

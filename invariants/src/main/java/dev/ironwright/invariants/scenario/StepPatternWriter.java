@@ -7,8 +7,8 @@ import dev.ironwright.invariants.scenario.ValuePattern.FieldPattern;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
-import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Labels;
 import dev.ironwright.protocols.model.Records;
 
 import java.util.ArrayList;
@@ -116,10 +116,10 @@ public final class StepPatternWriter {
     }
 
     /// Returns a pattern that exactly matches each argument of an action, except arguments
-    /// that only hold the model's configuration (its bounds).
+    /// that only hold the model's configuration (its bounds) or the shared variables.
     private List<FieldPattern> parameterPatterns(Action<?> action) {
         return Records.components(action.getClass()).stream()
-                .filter(component -> !BoundsType.isPart(boundsClass, component.getType()))
+                .filter(new Labels(boundsClass)::isArgument)
                 .map(component ->
                         new FieldPattern(
                                 component.getName(),

@@ -10,6 +10,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.reference.FaultyProtocols;
 import dev.ironwright.explorer.reference.RandomProtocols;
+import dev.ironwright.explorer.reference.RandomSharedReceivers;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.fixtures.Agreement;
@@ -63,6 +64,21 @@ class ClusterAgreementTest {
                                 FaultyProtocols.instance(seed, over),
                                 FaultyProtocols.plan(seed),
                                 "faulty" + over.name() + seed,
+                                seed));
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource(names = {"UNORDERED_DUPLICATING", "ORDERED_LOSSY"})
+    void clusterMatchesLocalSearchIfReceivingStepsUseSharedVariables(Network network) {
+        Sweeps.inParallel(
+                Sweeps.range(0, SEEDS),
+                network,
+                (_, seed) ->
+                        assertSameResults(
+                                RandomSharedReceivers.instance(seed, network),
+                                RandomSharedReceivers.plan(seed),
+                                "shared" + seed,
                                 seed));
     }
 

@@ -17,6 +17,7 @@ import dev.ironwright.explorer.checkpoint.CheckpointFolder;
 import dev.ironwright.explorer.checkpoint.Manifest;
 import dev.ironwright.explorer.reference.FaultyProtocols;
 import dev.ironwright.explorer.reference.RandomProtocols;
+import dev.ironwright.explorer.reference.RandomSharedReceivers;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.fixtures.Agreement;
@@ -76,7 +77,22 @@ class ResumeAgreementTest {
         Sweeps.inParallel(Sweeps.range(4, 30), network, this::assertAgreement);
     }
 
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource(names = {"UNORDERED_DUPLICATING", "ORDERED_LOSSY"})
+    void resumedSearchMatchesIfReceivingStepsUseSharedVariables(Network network) {
+        Sweeps.inParallel(
+                Sweeps.range(0, 5),
+                network,
+                (_, seed) ->
+                        assertAgreement(
+                                RandomSharedReceivers.instance(seed, network),
+                                RandomSharedReceivers.plan(seed).withMaxDepth(4),
+                                seed));
+    }
+
     private void assertAgreement(Network network, long seed) {
+
         assertAgreement(FaultyProtocols.instance(seed, network), FaultyProtocols.plan(seed), seed);
         assertAgreement(RandomProtocols.instance(seed, network), RandomProtocols.plan(seed), seed);
     }

@@ -14,6 +14,7 @@ import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.reference.RandomProtocols;
+import dev.ironwright.explorer.reference.RandomSharedReceivers;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
@@ -29,6 +30,7 @@ import dev.ironwright.protocols.model.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.lang.reflect.InvocationHandler;
@@ -49,7 +51,7 @@ class SuccessorPathsTest {
     private static final int SEEDS = 40;
 
     /// How the successors of a state were generated.
-    private enum Path {
+    enum Path {
         TABLES,
         BITS,
         DIRECT
@@ -197,6 +199,27 @@ class SuccessorPathsTest {
                 run ->
                         run.switches(Path.TABLES, Path.DIRECT)
                                 && run.switches(Path.DIRECT, Path.TABLES));
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @CsvSource({
+        "UNORDERED_DUPLICATING, EAGER, BITS",
+        "UNORDERED_DUPLICATING, SWITCHING, DIRECT",
+        "ORDERED, DIRECT, DIRECT"
+    })
+    void receivingStepsWithSharedVariablesMatchUnoptimizedSearch(
+            Network network, Optimizations mode, Path expectedPath) {
+        var runs = new ArrayList<Run>();
+        Sweeps.forEach(
+                Sweeps.fixed("0 1 4 6 12 18"),
+                seed ->
+                        runs.addAll(
+                                compare(
+                                        RandomSharedReceivers.instance(seed, network),
+                                        RandomSharedReceivers.plan(seed).withMaxDepth(4),
+                                        mode)));
+        assertAtLeast(2, runs, run -> run.paths.contains(expectedPath));
     }
 
     @Tag("integration")

@@ -1,10 +1,12 @@
 package dev.ironwright.invariants.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.reference.FaultyProtocols;
 import dev.ironwright.explorer.reference.RandomProtocols;
+import dev.ironwright.explorer.reference.RandomSharedReceivers;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
@@ -53,6 +55,21 @@ class ScenarioWriterTest {
         Sweeps.forEach(
                 QuickSeeds.faultyProtocols(network),
                 seed -> assertRoundTrip(FaultyProtocols.instance(seed, network), seed));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void writtenScenarioOmitsTheSharedComponentOfReceivingSteps(Network network) {
+        Sweeps.forEach(
+                Sweeps.range(0, 3),
+                seed -> {
+                    var instance = RandomSharedReceivers.instance(seed, network);
+                    assertRoundTrip(instance, seed);
+                    var scenario =
+                            Scenario.fromTrace(
+                                    "Walk", "", "random:protocol", instance, walk(instance, seed));
+                    assertFalse(scenario.toText().contains("board="), scenario::toText);
+                });
     }
 
     private static void assertRoundTrip(Instance instance, long seed) {

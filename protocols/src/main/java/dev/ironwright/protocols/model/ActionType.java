@@ -11,6 +11,11 @@ import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.SharedAction;
 
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +25,7 @@ import java.util.stream.Stream;
 /// @param state the type of the host state or shared variables that it changes
 /// @param message the message type that it receives or reads, if any
 /// @param shared the type of the shared variables that it reads, if any
+/// @param parameters the components, except one that holds the shared variables
 public record ActionType(
         Class<? extends Action<?>> record,
         Class<?> state,
@@ -32,8 +38,60 @@ public record ActionType(
         return record.getSimpleName();
     }
 
+    /// Returns true for a [Receive] or [ReadInbox] action that has the shared variables as a
+    /// component. In [Instance#actions] that component is null; see [#withShared].
+    public boolean hasSharedComponent() {
+        return message.isPresent() && shared.isPresent();
+    }
+
+    /// Returns an action of this type with the given shared variables in its shared component,
+    /// or the action itself if it has none.
+    ///
+    /// @param sharedValue the shared variables, or null for the action as the instance lists it
+    @SuppressWarnings("NullAway") // A record component accepts null.
+    public Action<?> withShared(Action<?> action, @Nullable Object sharedValue) {
+        if (!hasSharedComponent()) {
+            return action;
+        }
+        var components = Records.components(record);
+        int sharedIndex = sharedComponentIndex();
+        var componentValues = new Object[components.size()];
+        for (int i = 0; i < componentValues.length; i++) {
+            componentValues[i] =
+                    i == sharedIndex ? sharedValue : Records.get(components.get(i), action);
+        }
+        return Records.construct(record, componentValues);
+    }
+
+    /// Returns the value of the shared component in an action of this type, if it has one.
+    public Optional<Object> sharedValueIn(Action<?> action) {
+        return hasSharedComponent()
+                ? Optional.ofNullable(
+                        Records.get(Records.components(record).get(sharedComponentIndex()), action))
+                : Optional.empty();
+    }
+
+    private int sharedComponentIndex() {
+        var components = Records.components(record);
+        int index = 0;
+        while (index < parameters.size()
+                && parameters.get(index).name().equals(components.get(index).getName())) {
+            index++;
+        }
+        return index;
+    }
+
+    /// Creates the action with these parameter values, and null in a shared component.
+    Action<?> instantiate(Object[] parameterValues) {
+        var componentValues = new ArrayList<@Nullable Object>(Arrays.asList(parameterValues));
+        if (hasSharedComponent()) {
+            componentValues.add(sharedComponentIndex(), null);
+        }
+        return Records.construct(record, componentValues.toArray());
+    }
+
     @SuppressWarnings("unchecked")
-    static ActionType of(Class<?> recordClass) {
+    static ActionType of(Class<?> recordClass, Class<?> boundsClass) {
         if (!recordClass.isRecord()) {
             throw Mistake.malformed(
                     recordClass,
@@ -46,14 +104,20 @@ public record ActionType(
         var typeToken = TypeToken.of(recordClass);
         var stateClass = typeToken.resolveType(typeParameters[0]).getRawType();
         var hasMessage = actionInterface == Receive.class || actionInterface == ReadInbox.class;
+        var sharedComponent = SharedComponents.find(recordClass, boundsClass);
         return new ActionType(
                 (Class<? extends Action<?>>) recordClass,
                 stateClass,
                 hasMessage
                         ? Optional.of(typeToken.resolveType(typeParameters[1]).getRawType())
                         : Optional.empty(),
-                sharedVariablesType(actionInterface, typeToken),
-                Records.components(recordClass).stream().map(Parameter::of).toList());
+                sharedComponent
+                        .<Class<?>>map(RecordComponent::getType)
+                        .or(() -> sharedVariablesType(actionInterface, typeToken)),
+                Records.components(recordClass).stream()
+                        .filter(component -> !sharedComponent.equals(Optional.of(component)))
+                        .map(Parameter::of)
+                        .toList());
     }
 
     /// Returns the state type of the other hosts that the action reads, if any.

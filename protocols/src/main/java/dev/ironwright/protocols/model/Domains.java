@@ -162,7 +162,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
             return false;
         }
         return Action.class.isAssignableFrom(owner)
-                ? ActionType.of(owner).shared().isEmpty()
+                ? ActionType.of(owner, bounds.getClass()).shared().isEmpty()
                 : Claim.class.isAssignableFrom(owner);
     }
 
@@ -299,8 +299,8 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
     }
 
     /// Returns the error for an action or claim that wrongly has a parameter of `sharedType`,
-    /// the type of the model's shared state. An action may never have one. A claim may have
-    /// one only if some action uses the shared state.
+    /// the type of the model's shared state. Only a receiving action may have such a component.
+    /// A claim may have one only if some action uses the shared state.
     private static MistakeException misusedSharedVariables(
             Class<?> owner, Parameter parameter, Class<?> sharedType) {
         var type = sharedType.getSimpleName();
@@ -318,7 +318,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
                         Mistake.Kind.NO_DOMAIN,
                         Mistake.Site.of(owner, parameter.name()),
                         problem.formatted(owner.getSimpleName(), type),
-                        "Access them in an action that implements SharedAction<%1$s> or HostSharedAction<…, %1$s>. If they are constant, move them into the bounds."
+                        "Access them in an action that implements SharedAction<%1$s> or HostSharedAction<…, %1$s>; a Receive or ReadInbox action may have them as one component if they are a record. If they are constant, move them into the bounds."
                                         .formatted(type)
                                 + domainHint)
                 .asException();

@@ -38,6 +38,7 @@ public record Instance(
         var model = declaredModel.withClaimsEnabledBy(bounds);
         var declaredSetup = InitialSharedValues.expandCollection(model, setup(model, bounds));
         var setup = networkOverride.map(declaredSetup::over).orElse(declaredSetup);
+        SharedComponents.requireDeclared(model, bounds, setup);
         new ModelValidator(setup).check(model);
         var instance = of(model, bounds, setup);
         new InitialHostIds(instance).check(List.of(setup.shared(), setup.ghost()));
@@ -60,10 +61,7 @@ public record Instance(
         for (var actionType : model.actions()) {
             for (var parameterValues :
                     domains.tuples(actionType.record(), actionType.parameters())) {
-                actions.add(
-                        new BoundAction(
-                                actionType,
-                                Records.construct(actionType.record(), parameterValues)));
+                actions.add(new BoundAction(actionType, actionType.instantiate(parameterValues)));
             }
         }
         return new Instance(
@@ -181,6 +179,17 @@ public record Instance(
                 .filter(role -> role.name().equals(roleName))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /// Returns an action as [#actions] lists it, without the shared variables that it read, so
+    /// that the steps of different states can be compared.
+    public Action<?> withoutSharedValue(Action<?> action) {
+        for (var actionType : model.actions()) {
+            if (actionType.record() == action.getClass()) {
+                return actionType.withShared(action, null);
+            }
+        }
+        return action;
     }
 
     /// Returns the index of a host in [#hosts], or -1 if it does not exist.

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.model;
 
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,15 +30,24 @@ public record Labels(Class<? extends Record> bounds) {
                         + ")";
     }
 
-    /// The components of an action or claim, the bounds left out.
+    /// The components of an action or claim, without the bounds and shared variables.
     public List<Argument> arguments(Object actionOrClaim) {
         var arguments = new ArrayList<Argument>();
         for (var component : Records.components(actionOrClaim.getClass())) {
-            if (!BoundsType.isPart(bounds, component.getType())) {
+            if (isArgument(component)) {
                 arguments.add(
                         new Argument(component.getName(), Records.get(component, actionOrClaim)));
             }
         }
         return List.copyOf(arguments);
+    }
+
+    /// Returns false for a component that holds the bounds, or the shared variables that a
+    /// receiving action reads.
+    public boolean isArgument(RecordComponent component) {
+        return !BoundsType.isPart(bounds, component.getType())
+                && SharedComponents.find(component.getDeclaringRecord(), bounds).stream()
+                        .noneMatch(sharedComponent ->
+                                sharedComponent.getName().equals(component.getName()));
     }
 }

@@ -110,7 +110,7 @@ public record Model(
         var actions =
                 memberTypes.stream()
                         .filter(memberType -> isConcreteSubtype(memberType, Action.class))
-                        .map(ActionType::of)
+                        .map(memberType -> ActionType.of(memberType, boundsClass))
                         .sorted(Comparator.comparing(ActionType::name))
                         .toList();
         var sharedTypes =

@@ -32,6 +32,7 @@ public final class StepRunner {
 
     private final Record bounds;
     private final List<StepLimit> stepConstraints;
+    private final List<ActionType> sharedComponentActions;
 
     public StepRunner(Instance instance) {
         this(instance, instance.model().limits());
@@ -40,6 +41,8 @@ public final class StepRunner {
     /// A runner that applies only the given step constraints.
     public StepRunner(Instance instance, List<StepLimit> stepConstraints) {
         bounds = instance.bounds();
+        sharedComponentActions =
+                instance.model().actions().stream().filter(ActionType::hasSharedComponent).toList();
         this.stepConstraints = List.copyOf(stepConstraints);
     }
 
@@ -50,7 +53,8 @@ public final class StepRunner {
     private record CandidateStep(
             Action<?> action, Object state, Object extraInput, HostId actingHost, Move<?> move) {
 
-        Optional<Object> valueFor(Seen binding, Record bounds) {
+        /// @param sharedValue the shared variables that the action read, if any
+        Optional<Object> valueFor(Seen binding, Record bounds, Optional<Object> sharedValue) {
             return switch (binding) {
                 case Seen.BoundsBinding _ -> Optional.of(bounds);
                 case Seen.ActionBinding(var type) ->
@@ -60,11 +64,11 @@ public final class StepRunner {
                                 .filter(it ->
                                         it instanceof Packet<?> packet
                                                 && messageClass.isInstance(packet.message()));
-                case Seen.ChangeBinding(var type) -> changeOf(type);
+                case Seen.ChangeBinding(var type) -> changeOf(type, sharedValue);
             };
         }
 
-        private Optional<Object> changeOf(Class<?> stateClass) {
+        private Optional<Object> changeOf(Class<?> stateClass, Optional<Object> sharedValue) {
             if (stateClass.isInstance(state)) {
                 return Optional.of(new Change<>(actingHost, state, move.next()));
             }
@@ -73,13 +77,11 @@ public final class StepRunner {
                 return Optional.of(
                         new Change<>(otherHostId, otherState, move.shared().orElse(otherState)));
             }
-            return action instanceof HostSharedAction<?, ?> && stateClass.isInstance(extraInput)
-                    ? Optional.of(
+            return sharedValue
+                    .filter(stateClass::isInstance)
+                    .map(before ->
                             new Change<>(
-                                    SHARED_VARIABLES_ID,
-                                    extraInput,
-                                    move.shared().orElse(extraInput)))
-                    : Optional.empty();
+                                    SHARED_VARIABLES_ID, before, move.shared().orElse(before)));
         }
     }
 
@@ -190,14 +192,26 @@ public final class StepRunner {
     private Optional<StepConstraint> instantiateConstraint(
             StepLimit constraintType, CandidateStep step) {
         var componentValues = new Object[constraintType.components().size()];
+        var sharedValue = sharedValueReadBy(step);
         for (int i = 0; i < componentValues.length; i++) {
-            var value = step.valueFor(constraintType.components().get(i), bounds);
+            var value = step.valueFor(constraintType.components().get(i), bounds, sharedValue);
             if (value.isEmpty()) {
                 return Optional.empty();
             }
             componentValues[i] = value.get();
         }
         return Optional.of(Records.construct(constraintType.record(), componentValues));
+    }
+
+    private Optional<Object> sharedValueReadBy(CandidateStep step) {
+        for (var actionType : sharedComponentActions) {
+            if (actionType.record() == step.action.getClass()) {
+                return actionType.sharedValueIn(step.action);
+            }
+        }
+        return step.action instanceof HostSharedAction<?, ?>
+                ? Optional.of(step.extraInput)
+                : Optional.empty();
     }
 
     private boolean holds(StepConstraint constraint) {

@@ -10,6 +10,7 @@ import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,15 +53,18 @@ public final class TraceShrinker {
     /// it sends.
     private record StepPattern(Object host, Object action, Object receivedPacket, int eventId) {
 
-        static StepPattern of(Event event) {
+        static StepPattern of(Event event, Instance instance) {
             return event.step() instanceof Step.Taken hostStep
                     ? new StepPattern(
-                            hostStep.host(), hostStep.action(), hostStep.received(), event.id())
+                            hostStep.host(),
+                            instance.withoutSharedValue(hostStep.action()),
+                            hostStep.received(),
+                            event.id())
                     : new StepPattern(event.step(), "", "", event.id());
         }
 
-        boolean matches(Event event) {
-            var eventPattern = of(event);
+        boolean matches(Event event, Instance instance) {
+            var eventPattern = of(event, instance);
             return host.equals(eventPattern.host)
                     && action.equals(eventPattern.action)
                     && receivedPacket.equals(eventPattern.receivedPacket);
@@ -113,7 +117,7 @@ public final class TraceShrinker {
         var stepPatterns = new ArrayList<StepPattern>();
         for (int i = 0; i < path.events().size(); i++) {
             if (i < rangeStart || i >= rangeEnd) {
-                stepPatterns.add(StepPattern.of(path.events().get(i)));
+                stepPatterns.add(StepPattern.of(path.events().get(i), transitionTables.instance()));
             }
         }
         return replaySteps(path.states().getFirst(), stepPatterns)
@@ -179,7 +183,8 @@ public final class TraceShrinker {
                     transitionIndex++) {
                 var event = transitionRows[rowIndex].event(transitionIndex);
                 if (event.id() == stepPattern.eventId
-                        || matchingRow == null && stepPattern.matches(event)) {
+                        || matchingRow == null
+                                && stepPattern.matches(event, transitionTables.instance())) {
                     matchingRow = transitionRows[rowIndex];
                     matchingTransitionIndex = transitionIndex;
                 }

@@ -39,6 +39,31 @@ final class TinyInbox implements Protocol<Bounds> {
         }
     }
 
+    record Hear(Board board, Bounds bounds) implements Receive<Node, Note> {
+        @Override
+        public Outcome<Node> step(Node self, Packet<Note> in, Local at) {
+            var random = bounds.random(this, self, in);
+            return random.nextInt(4) > 0
+                    ? skip("thrown")
+                    : to(new Node(random.nextInt(3))).write(new Board(random.nextBoolean()));
+        }
+    }
+
+    record Survey(Bounds bounds, Board board) implements ReadInbox<Node, Note> {
+        @Override
+        public boolean reads(Note note) {
+            return board.up() == (note.n() == 1);
+        }
+
+        @Override
+        public Outcome<Node> step(Node self, Inbox<Note> in, Local at) {
+            var random = bounds.random(this, self, TinyProtocol.unordered(in.stream()));
+            return random.nextInt(4) > 0
+                    ? skip("thrown")
+                    : to(new Node(random.nextInt(3))).write(new Board(random.nextBoolean()));
+        }
+    }
+
     record TouchAll(Bounds bounds) implements SharedAction<Board> {
         @Override
         public Outcome<Board> step(Board board) {

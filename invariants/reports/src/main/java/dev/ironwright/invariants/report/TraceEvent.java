@@ -8,8 +8,8 @@ import com.google.common.collect.Maps;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Packet;
-import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Labels;
 import dev.ironwright.protocols.model.Records;
 
 import java.util.List;
@@ -129,21 +129,19 @@ public sealed interface TraceEvent {
     }
 
     /// Returns an action's arguments by name, except those that only hold the model's
-    /// configuration (its bounds).
+    /// configuration (its bounds) or the shared variables.
     private static Map<String, ValueTree> actionArguments(Action<?> action, Instance instance) {
         return action instanceof Record record
                 ? Maps.filterKeys(
                         ValueTrees.fieldsOf(record).fields(),
-                        name -> !isBoundsComponent(record, String.valueOf(name), instance))
+                        name -> isArgument(record, String.valueOf(name), instance))
                 : Map.of();
     }
 
-    private static boolean isBoundsComponent(
-            Record action, String componentName, Instance instance) {
+    private static boolean isArgument(Record action, String componentName, Instance instance) {
         return Records.components(action.getClass()).stream()
                 .filter(recordComponent -> recordComponent.getName().equals(componentName))
-                .anyMatch(recordComponent ->
-                        BoundsType.isPart(instance.bounds().getClass(), recordComponent.getType()));
+                .allMatch(new Labels(instance.bounds().getClass())::isArgument);
     }
 
     /// Like [#describe], followed by the packets that the step received and sent.

@@ -1,6 +1,5 @@
 package dev.ironwright.protocols.generator;
 
-import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.PairAction;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
@@ -26,7 +25,7 @@ final class RoleCollector {
                                         + " instead")
                                 .formatted(modelName, action.name()));
             }
-            if (HostSharedAction.class.isAssignableFrom(action.record()) || action.isOfNoHost()) {
+            if (action.shared().isPresent()) {
                 throw new GenerationException(
                         ("cannot generate code for %s: action %s uses shared"
                                         + " variables; make the hosts exchange messages instead")

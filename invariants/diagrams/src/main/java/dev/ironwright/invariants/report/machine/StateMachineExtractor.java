@@ -111,7 +111,10 @@ public final class StateMachineExtractor {
             graphOfRole(partnerId.role())
                     .addStep(partnerId.index(), stateBefore, stateAfter, label);
         } else {
-            var stateBefore = actionResult.read();
+            var stateBefore =
+                    Optional.ofNullable(actionType)
+                            .flatMap(it -> it.sharedValueIn(actionResult.action()))
+                            .or(actionResult::read);
             move.shared()
                     .filter(it -> !stateBefore.equals(Optional.of(it)))
                     .ifPresent(it ->

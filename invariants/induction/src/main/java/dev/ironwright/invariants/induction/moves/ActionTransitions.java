@@ -6,10 +6,12 @@ import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.steps.ModelInvoker;
+import dev.ironwright.explorer.tables.InboxActions;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
+import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostAction;
@@ -80,7 +82,12 @@ final class ActionTransitions {
         var hostId = space.instance().hosts().get(hostIndex);
         var packetGroup =
                 PacketGroup.addressedTo(
-                        space, hostId, it -> messageType.isInstance(it) && inboxReader.reads(it));
+                        space,
+                        hostId,
+                        it ->
+                                messageType.isInstance(it)
+                                        && (action.type().hasSharedComponent()
+                                                || inboxReader.reads(it)));
         if (packetGroup.packetFactIds().length() > PacketGroup.MAX_ENUMERATED_PACKETS) {
             throw new InductionException(
                     ("action %s reads the inbox of %s, which has %d possible packets, but"
@@ -191,18 +198,33 @@ final class ActionTransitions {
     private StepEvaluation evaluateAction(ImmutableIntArray factsBefore, Object input) {
         var ownState = space.valueOfFact(factsBefore.get(0));
         return StepEvaluation.evaluate(
-                () -> errorSite(ownState), () -> invokeAction(ownState, input));
+                () -> errorSite(ownState),
+                () -> invokeAction(actionAt(factsBefore), ownState, input));
+    }
+
+    /// Returns the action with the shared variables among these facts, if it has them as a
+    /// component.
+    private Action<?> actionAt(ImmutableIntArray factsBefore) {
+        return action.type().hasSharedComponent()
+                ? action.type().withShared(action.action(), space.valueOfFact(factsBefore.get(1)))
+                : action.action();
     }
 
     /// Runs the action and applies its step constraints. If the action throws, the original
     /// exception is rethrown rather than reported as a model error, because the state may be
     /// unreachable.
-    private Outcome<?> invokeAction(Object ownState, Object input) {
+    private Outcome<?> invokeAction(
+            Action<?> completeAction, Object ownState, Object unfilteredInput) {
         var hostContext = space.instance().local(hostIndex);
         try {
-            var outcome = invoker.invoke(action.action(), ownState, input, hostContext);
+            var input =
+                    action.type().hasSharedComponent()
+                            ? InboxActions.selectReadPackets(
+                                    invoker, completeAction, unfilteredInput)
+                            : unfilteredInput;
+            var outcome = invoker.invoke(completeAction, ownState, input, hostContext);
             return invoker.applyStepConstraints(
-                    action.action(), ownState, input, hostContext, outcome);
+                    completeAction, ownState, input, hostContext, outcome);
         } catch (MistakeException e) {
             if (e.mistake().kind() == Mistake.Kind.STEP_THREW && e.getCause() != null) {
                 Throwables.throwIfUnchecked(e.getCause());
@@ -298,7 +320,7 @@ final class ActionTransitions {
         var signature =
                 new TransitionSignature(
                         action.type().name(),
-                        toStep(sentPackets),
+                        toStep(factsBefore, sentPackets),
                         accessedSlots,
                         receivedFactId,
                         receivedFactId >= 0 && space.instance().setup().network().consumes(),
@@ -321,7 +343,7 @@ final class ActionTransitions {
         var signature =
                 new TransitionSignature(
                         action.type().name(),
-                        toStep(sentPackets),
+                        toStep(factsBefore, sentPackets),
                         accessedSlots,
                         receivedFactId,
                         false,
@@ -331,12 +353,12 @@ final class ActionTransitions {
                 signature, factsBefore, factsBefore, guard, Optional.of(domainViolation));
     }
 
-    private Step toStep(List<Packet<?>> sentPackets) {
+    private Step toStep(ImmutableIntArray factsBefore, List<Packet<?>> sentPackets) {
         return hostIndex < 0
                 ? new Step.Shared(action.action())
                 : new Step.Taken(
                         space.instance().hosts().get(hostIndex),
-                        action.action(),
+                        actionAt(factsBefore),
                         receivedFactId < 0
                                 ? Optional.empty()
                                 : Optional.of(space.packetOfFact(receivedFactId)),

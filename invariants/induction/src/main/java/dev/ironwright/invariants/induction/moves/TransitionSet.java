@@ -136,9 +136,16 @@ public final class TransitionSet {
             if (action.action() instanceof Receive<?, ?>
                     && action.type().state().isAssignableFrom(roleStateType)
                     && action.type().message().orElseThrow().isInstance(packet.message())) {
-                scheduleEvaluation(action, factId, hostIndex);
+                scheduleEvaluation(action, factId, receiverSlots(action, hostIndex));
             }
         }
+    }
+
+    /// Returns the slots that a receiving action of a host reads.
+    private int[] receiverSlots(Instance.BoundAction action, int hostIndex) {
+        return action.type().hasSharedComponent()
+                ? new int[] {hostIndex, space.sharedSlot()}
+                : new int[] {hostIndex};
     }
 
     private void addPacketRoute(Packet<?> packet) {
@@ -156,7 +163,8 @@ public final class TransitionSet {
                                                 space,
                                                 invoker,
                                                 action,
-                                                ImmutableIntArray.of(hostIndex),
+                                                ImmutableIntArray.copyOf(
+                                                        receiverSlots(action, hostIndex)),
                                                 -1)));
             }
         }
