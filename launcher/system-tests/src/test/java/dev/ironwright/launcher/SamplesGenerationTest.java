@@ -259,6 +259,7 @@ class SamplesGenerationTest {
             strings = {
                 "chain-replication",
                 "die-hard",
+                "hermes",
                 "missionaries",
                 "open-addressing",
                 "peterson",
