@@ -310,20 +310,23 @@ class ServerRecoveryTest {
         }
     }
 
-    /// The archive was written by release ce24411b.
-    @Tag("integration")
-    @ParameterizedTest
-    @ValueSource(strings = {"iron-rsl", "iron-kv", "raft-service"})
-    void dataDirectoriesOfEarlierReleasesAreMigrated(String model) throws Exception {
+    static void extractArchive(String resourceName, Path folder) throws IOException {
         try (var zip =
-                new ZipInputStream(
-                        ServerRecoveryTest.class.getResourceAsStream("released-servers.zip"))) {
+                new ZipInputStream(ServerRecoveryTest.class.getResourceAsStream(resourceName))) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 var file = folder.resolve(entry.getName());
                 Files.createDirectories(file.getParent());
                 Files.copy(zip, file);
             }
         }
+    }
+
+    /// The archive was written by release ce24411b.
+    @Tag("integration")
+    @ParameterizedTest
+    @ValueSource(strings = {"iron-rsl", "iron-kv", "raft-service"})
+    void dataDirectoriesOfEarlierReleasesAreMigrated(String model) throws Exception {
+        extractArchive("released-servers.zip", folder);
         var code = GeneratedSamples.code(model);
         var config = ClusterConfiguration.read(folder.resolve(model + "/cluster.conf"), code);
         try (var cluster =

@@ -1,19 +1,19 @@
 package dev.ironwright.samples.ironkv;
 
+import static dev.ironwright.protocols.Values.append;
+
+import dev.ironwright.protocols.Copyable;
+
 import java.util.List;
-import java.util.stream.Stream;
 
 /// A sender's retransmission state for one destination.
 ///
 /// @param numPacketsAcked the highest acknowledged sequence number
 /// @param unAcked the later messages, in order
-public record AckState(int numPacketsAcked, List<SingleMessage> unAcked) {
+public record AckState(int numPacketsAcked, List<SingleMessage> unAcked)
+        implements Copyable<AckState> {
 
     static final AckState EMPTY = new AckState(0, List.of());
-
-    public AckState {
-        unAcked = List.copyOf(unAcked);
-    }
 
     /// The number of the last message that was ever sent there.
     public int highestSeqno() {
@@ -21,8 +21,7 @@ public record AckState(int numPacketsAcked, List<SingleMessage> unAcked) {
     }
 
     AckState sending(SingleMessage message) {
-        return new AckState(
-                numPacketsAcked, Stream.concat(unAcked.stream(), Stream.of(message)).toList());
+        return with(AckState::unAcked, append(unAcked, message));
     }
 
     /// Everything up to `seqno` has arrived.

@@ -1,5 +1,6 @@
 package dev.ironwright.samples.ironkv;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 
@@ -7,13 +8,13 @@ import dev.ironwright.protocols.Outcome;
 ///
 /// @param shards the number of moves it has requested
 /// @param forgeries the number of `Delegate` messages it has forged
-public record Administrator(int shards, int forgeries, SingleDelivery sd) {
+public record Administrator(int shards, int forgeries, SingleDelivery sd)
+        implements Copyable<Administrator> {
 
     static final Administrator FIRST = new Administrator(0, 0, SingleDelivery.EMPTY);
 
     Outcome.Move<Administrator> sending(KvMessage m, HostId host) {
         var sending = sd.send(host, m, Integer.MAX_VALUE).orElseThrow();
-        return Outcome.to(new Administrator(shards, forgeries, sending.sender()))
-                .send(host, sending.message());
+        return Outcome.to(with(Administrator::sd, sending.sender())).send(host, sending.message());
     }
 }

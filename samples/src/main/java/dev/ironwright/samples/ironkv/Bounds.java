@@ -1,5 +1,10 @@
 package dev.ironwright.samples.ironkv;
 
+import static dev.ironwright.protocols.Values.append;
+import static dev.ironwright.protocols.Values.map;
+import static dev.ironwright.protocols.Values.prepend;
+import static dev.ironwright.protocols.Values.range;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Sets;
 
@@ -14,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The size and parameters of the IronKV model. Zero or false disables a feature, so that the
 /// others can be explored more deeply.
@@ -132,7 +136,7 @@ public record Bounds(
 
     /// The numbers that messages from one host to another can have.
     public List<Integer> seqnos() {
-        return IntStream.rangeClosed(1, Math.min(shards, maxSeqno)).boxed().toList();
+        return range(1, Math.min(shards, maxSeqno));
     }
 
     /// The servers.
@@ -144,9 +148,7 @@ public record Bounds(
     /// set.
     public List<HostId> recipients() {
         var stranger = new HostId("administrator", 0);
-        return careless
-                ? Stream.concat(servers().stream(), Stream.of(stranger)).toList()
-                : servers();
+        return careless ? append(servers(), stranger) : servers();
     }
 
     /// The highest number that a client can give to a request.
@@ -156,9 +158,7 @@ public record Bounds(
 
     /// Returns the values that a client can write; empty deletes the key.
     public List<Optional<Integer>> settings() {
-        return Stream.concat(
-                        Stream.of(Optional.<Integer>empty()), values.stream().map(Optional::of))
-                .toList();
+        return prepend(Optional.empty(), map(values, Optional::of));
     }
 
     /// The ranges that differ in the keys that are used, and an empty one for the careless.

@@ -1,5 +1,6 @@
 package dev.ironwright.samples.ironkv;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
@@ -15,31 +16,29 @@ import java.util.Optional;
 /// @param redirects the number of redirects followed
 /// @param waiting the pending request
 public record Client(
-        int gets, int sets, int redirects, Optional<KvMessage> waiting, SingleDelivery sd) {
+        int gets, int sets, int redirects, Optional<KvMessage> waiting, SingleDelivery sd)
+        implements Copyable<Client> {
 
     static final Client FIRST = new Client(0, 0, 0, Optional.empty(), SingleDelivery.EMPTY);
 
     Outcome.Move<Client> asking(KvMessage request, HostId host) {
-        return sending(new Client(gets, sets, redirects, Optional.of(request), sd), request, host);
+        return sending(with(Client::waiting, Optional.of(request)), request, host);
     }
 
     /// The answer is a reply.
     Client answered(HostId source) {
-        return new Client(gets, sets, redirects, Optional.empty(), sd.receiving(source));
+        return with(Client::waiting, Optional.empty()).with(Client::sd, sd.receiving(source));
     }
 
     /// The answer is a redirect, so it asks again, elsewhere.
     Outcome.Move<Client> following(Packet<Frame> in, Redirect redirect) {
-        var next = new Client(gets, sets, redirects + 1, waiting, sd.receiving(in.source()));
+        var next =
+                with(Client::redirects, redirects + 1).with(Client::sd, sd.receiving(in.source()));
         return sending(next, waiting.orElseThrow(), redirect.host());
     }
 
     private static Outcome.Move<Client> sending(Client from, KvMessage m, HostId host) {
         var sending = from.sd.send(host, m, Integer.MAX_VALUE).orElseThrow();
-        return Outcome.to(from.with(sending.sender())).send(host, sending.message());
-    }
-
-    private Client with(SingleDelivery changed) {
-        return new Client(gets, sets, redirects, waiting, changed);
+        return Outcome.to(from.with(Client::sd, sending.sender())).send(host, sending.message());
     }
 }

@@ -25,13 +25,7 @@ interface ClientActions {
         public Outcome<Client> step(Client self, Local at) {
             if (self.waiting().isPresent()) return skip("waits for an answer");
             if (self.gets() == bounds.gets()) return skip("has asked for enough");
-            return new Client(
-                            self.gets() + 1,
-                            self.sets(),
-                            self.redirects(),
-                            self.waiting(),
-                            self.sd())
-                    .asking(new GetRequest(key), host);
+            return self.with(Client::gets, self.gets() + 1).asking(new GetRequest(key), host);
         }
     }
 
@@ -42,12 +36,7 @@ interface ClientActions {
         public Outcome<Client> step(Client self, Local at) {
             if (self.waiting().isPresent()) return skip("waits for an answer");
             if (self.sets() == bounds.sets()) return skip("has written enough");
-            return new Client(
-                            self.gets(),
-                            self.sets() + 1,
-                            self.redirects(),
-                            self.waiting(),
-                            self.sd())
+            return self.with(Client::sets, self.sets() + 1)
                     .asking(new SetRequest(key, value), host);
         }
     }
@@ -82,7 +71,7 @@ interface ClientActions {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {
             if (self.shards() == bounds.shards()) return skip("has moved enough");
-            return new Administrator(self.shards() + 1, self.forgeries(), self.sd())
+            return self.with(Administrator::shards, self.shards() + 1)
                     .sending(new Shard(range, recipient), host);
         }
     }
@@ -92,7 +81,7 @@ interface ClientActions {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {
             if (self.forgeries() == bounds.forgeries()) return skip("has forged enough");
-            return new Administrator(self.shards(), self.forgeries() + 1, self.sd())
+            return self.with(Administrator::forgeries, self.forgeries() + 1)
                     .sending(new Delegate(range, Hashtable.EMPTY), host);
         }
     }

@@ -22,10 +22,6 @@ public record DelegationMap(List<Low> lows) {
         }
     }
 
-    public DelegationMap {
-        lows = List.copyOf(lows);
-    }
-
     /// All keys belong to this host.
     public static DelegationMap allTo(HostId host) {
         return new DelegationMap(List.of(new Low(new KeyZero(), host)));
@@ -76,6 +72,6 @@ public record DelegationMap(List<Low> lows) {
                 merged.add(low);
             }
         }
-        return merged;
+        return List.copyOf(merged);
     }
 }

@@ -1,8 +1,9 @@
 package dev.ironwright.samples.ironkv;
 
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Sets;
+import static dev.ironwright.protocols.Values.plus;
+import static dev.ironwright.protocols.Values.union;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.history.History;
@@ -10,8 +11,7 @@ import dev.ironwright.protocols.history.KeyValueMap;
 import dev.ironwright.protocols.history.Sequential;
 import dev.ironwright.samples.ironkv.KvMessage.Delegate;
 
-import java.util.Collection;
-import java.util.List;
+import java.util.Set;
 
 /// Ghost state that records first deliveries, duplicates, retransmissions and the client
 /// history.
@@ -20,18 +20,18 @@ import java.util.List;
 /// @param history the clients' invocations and responses; empty unless enabled
 public record Deliveries(
         boolean remembers,
-        ImmutableSet<Packet<?>> once,
-        ImmutableSet<Packet<?>> again,
-        ImmutableSet<Packet<?>> resent,
+        Set<Packet<?>> once,
+        Set<Packet<?>> again,
+        Set<Packet<?>> resent,
         History history)
-        implements Ghost<Deliveries> {
+        implements Ghost<Deliveries>, Copyable<Deliveries> {
 
     static Deliveries none(Bounds bounds) {
         return new Deliveries(
                 bounds.remembersDeliveries(),
-                ImmutableSet.of(),
-                ImmutableSet.of(),
-                ImmutableSet.of(),
+                Set.of(),
+                Set.of(),
+                Set.of(),
                 History.of(bounds.recordsHistory() ? bounds.clients() : 0));
     }
 
@@ -57,7 +57,7 @@ public record Deliveries(
                     case ClientActions.ReceiveAnswer _ -> answered(client, step);
                     default -> history;
                 };
-        return new Deliveries(remembers, once, again, resent, next);
+        return with(Deliveries::history, next);
     }
 
     /// Records a reply in the history: the value for a get, and `DONE` for a set.
@@ -72,24 +72,19 @@ public record Deliveries(
     private Deliveries delivered(HostStep step) {
         if (!remembers) return this;
         if (step.action() instanceof HostActions.NoReceive) {
-            return new Deliveries(true, once, again, plus(resent, step.sent()), history);
+            return with(Deliveries::resent, union(resent, step.sent()));
         }
         if (!(step.action() instanceof HostActions.ReceivePacket)) return this;
         var packet = step.received().orElseThrow();
         if (!isOfNote(packet)) return this;
         return once.contains(packet)
-                ? new Deliveries(true, once, plus(again, List.of(packet)), resent, history)
-                : new Deliveries(true, plus(once, List.of(packet)), again, resent, history);
+                ? with(Deliveries::again, plus(again, packet))
+                : with(Deliveries::once, plus(once, packet));
     }
 
     private static boolean isOfNote(Packet<?> packet) {
         return packet.message() instanceof Ack
                 || packet.message() instanceof SingleMessage message
                         && message.m() instanceof Delegate;
-    }
-
-    private static ImmutableSet<Packet<?>> plus(
-            ImmutableSet<Packet<?>> set, Collection<Packet<?>> packets) {
-        return Sets.union(set, ImmutableSet.copyOf(packets)).immutableCopy();
     }
 }

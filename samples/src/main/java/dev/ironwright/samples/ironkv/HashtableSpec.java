@@ -1,7 +1,9 @@
 package dev.ironwright.samples.ironkv;
 
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Sets;
+import static dev.ironwright.protocols.Values.map;
+import static dev.ironwright.protocols.Values.plus;
+import static dev.ironwright.protocols.Values.prepend;
+import static dev.ironwright.protocols.Values.range;
 
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironkv.AppRequest.AppGet;
@@ -10,8 +12,6 @@ import dev.ironwright.samples.ironkv.AppRequest.AppSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The specification of IronKV: a single hash table that executes requests sequentially.
 public final class HashtableSpec implements Specification<HashtableSpec.Bounds> {
@@ -25,32 +25,25 @@ public final class HashtableSpec implements Specification<HashtableSpec.Bounds> 
             @Default("1") @Range(min = 0, max = 99) int lastSeqno) {
 
         public List<Integer> seqnos() {
-            return IntStream.rangeClosed(1, lastSeqno).boxed().toList();
+            return range(1, lastSeqno);
         }
 
         public List<Optional<Integer>> settings() {
-            return Stream.concat(
-                            Stream.of(Optional.<Integer>empty()), values.stream().map(Optional::of))
-                    .toList();
+            return prepend(Optional.empty(), map(values, Optional::of));
         }
     }
 
     /// The abstract hash table, with all executed requests and their replies.
-    public record State(
-            Hashtable ht, ImmutableSet<AppRequest> requests, ImmutableSet<AppReply> replies) {
+    public record State(Hashtable ht, Set<AppRequest> requests, Set<AppReply> replies) {
 
         State executing(Hashtable changed, AppRequest request, AppReply reply) {
             return new State(changed, plus(requests, request), plus(replies, reply));
-        }
-
-        private static <T> ImmutableSet<T> plus(Set<T> set, T element) {
-            return Sets.union(set, Set.of(element)).immutableCopy();
         }
     }
 
     @Override
     public Setup setup(Bounds bounds) {
-        return new Setup().shared(new State(Hashtable.EMPTY, ImmutableSet.of(), ImmutableSet.of()));
+        return new Setup().shared(new State(Hashtable.EMPTY, Set.of(), Set.of()));
     }
 
     /// Reads a key and replies with its value.

@@ -2,6 +2,7 @@ package dev.ironwright.samples.ironkv;
 
 import com.google.common.collect.ImmutableSet;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.samples.ironkv.Scheduler.Turn;
@@ -24,7 +25,8 @@ public record Host(
         Optional<Packet<SingleMessage>> receivedPacket,
         int numDelegations,
         ImmutableSet<AppRequest> receivedRequests,
-        Turn turn) {
+        Turn turn)
+        implements Copyable<Host> {
 
     /// How a host starts: all keys belong to the root, and nothing is stored.
     static Host initially(HostId rootIdentity) {
@@ -43,35 +45,17 @@ public record Host(
         return delegationMap.owner(key).equals(me);
     }
 
-    Host with(DelegationMap map, Hashtable table) {
-        return new Host(map, table, sd, receivedPacket, numDelegations + 1, receivedRequests, turn);
-    }
-
-    Host with(Hashtable table) {
-        return new Host(
-                delegationMap, table, sd, receivedPacket, numDelegations, receivedRequests, turn);
-    }
-
-    Host with(SingleDelivery delivery) {
-        return new Host(
-                delegationMap, h, delivery, receivedPacket, numDelegations, receivedRequests, turn);
-    }
-
-    Host with(Turn next) {
-        return new Host(
-                delegationMap, h, sd, receivedPacket, numDelegations, receivedRequests, next);
-    }
-
-    /// With this packet in the slot for the one to be processed, or with an empty slot.
-    Host with(Optional<Packet<SingleMessage>> packet) {
-        return new Host(delegationMap, h, sd, packet, numDelegations, receivedRequests, turn);
+    /// Records that a range has moved to or from this host.
+    Host delegating(DelegationMap map, Hashtable table) {
+        return with(Host::delegationMap, map)
+                .with(Host::h, table)
+                .with(Host::numDelegations, numDelegations + 1);
     }
 
     /// Notes a request that it has executed, where it remembers them.
     Host executing(AppRequest request, Bounds bounds) {
         if (!bounds.remembersRequests()) return this;
         var requests = ImmutableSet.<AppRequest>builder().addAll(receivedRequests).add(request);
-        return new Host(
-                delegationMap, h, sd, receivedPacket, numDelegations, requests.build(), turn);
+        return with(Host::receivedRequests, requests.build());
     }
 }

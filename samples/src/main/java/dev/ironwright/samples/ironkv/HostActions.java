@@ -20,13 +20,13 @@ interface HostActions {
         @Override
         public Outcome<Host> step(Host self, Packet<Frame> in, Local at) {
             if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not its turn");
-            var host = self.with(bounds.scheduler().after(self.turn()));
+            var host = self.with(Host::turn, bounds.scheduler().after(self.turn()));
             if (self.receivedPacket().isPresent()) {
                 return host.equals(self) ? skip("has a message to process first") : to(host);
             }
             return switch (in.message()) {
                 case Ack ack when !bounds.acks() -> skip("acknowledgements are lost here");
-                case Ack ack -> to(host.with(self.sd().acknowledged(in.source(), ack)));
+                case Ack ack -> to(host.with(Host::sd, self.sd().acknowledged(in.source(), ack)));
                 case SingleMessage message ->
                         receive(host, new Packet<>(in.source(), in.destination(), message));
             };
@@ -37,8 +37,8 @@ interface HostActions {
             var message = in.message();
             var ack = new Ack(message.seqno());
             if (sd.isNext(in.source(), message)) {
-                return to(host.with(sd.receiving(in.source())).with(Optional.of(in)))
-                        .send(in.source(), ack);
+                var next = host.with(Host::sd, sd.receiving(in.source()));
+                return to(next.with(Host::receivedPacket, Optional.of(in))).send(in.source(), ack);
             }
             if (sd.isDuplicate(in.source(), message)) return to(host).send(in.source(), ack);
             return bounds.scheduler() == Scheduler.FREE
@@ -54,7 +54,7 @@ interface HostActions {
         public Outcome<Host> step(Host self, Local at) {
             if (bounds.scheduler() == Scheduler.FREE) return skip("does what it likes anyway");
             if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not its turn");
-            return to(self.with(bounds.scheduler().after(self.turn())));
+            return to(self.with(Host::turn, bounds.scheduler().after(self.turn())));
         }
     }
 
@@ -64,7 +64,7 @@ interface HostActions {
         @Override
         public Outcome<Host> step(Host self, Local at) {
             if (!bounds.scheduler().allows(self.turn(), Turn.PROCESS)) return skip("not its turn");
-            var host = self.with(bounds.scheduler().after(self.turn()));
+            var host = self.with(Host::turn, bounds.scheduler().after(self.turn()));
             var received = self.receivedPacket();
             if (received.isEmpty()) {
                 return host.equals(self) ? skip("has taken no message") : to(host);
@@ -85,7 +85,7 @@ interface HostActions {
             if (!bounds.scheduler().allows(self.turn(), Turn.RESEND)) return skip("not its turn");
             int count = (self.turn().resendCount() + 1) % bounds.resendEvery();
             var next = bounds.scheduler().after(self.turn());
-            var host = to(self.with(new Turn(next.nextActionIndex(), count)));
+            var host = to(self.with(Host::turn, new Turn(next.nextActionIndex(), count)));
             if (count != 0) return host;
             return host.sendAll(
                     self.sd().unAcked().stream()

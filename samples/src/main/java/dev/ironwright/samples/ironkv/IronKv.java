@@ -1,5 +1,6 @@
 package dev.ironwright.samples.ironkv;
 
+import dev.ironwright.protocols.CompatibleCode;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.Network;
@@ -13,6 +14,7 @@ import dev.ironwright.protocols.Setup;
 /// two, and a request to the wrong host is redirected. Messages are numbered, acknowledged and
 /// retransmitted, because the network may lose, duplicate, delay and reorder packets.
 @KeyValueService
+@CompatibleCode(current = "a5939104ad4ee086", earlier = "c385d1dfd6adf2c5")
 public final class IronKv
         implements Protocol<Bounds>,
                 HostActions,

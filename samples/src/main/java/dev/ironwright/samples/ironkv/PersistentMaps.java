@@ -4,7 +4,8 @@ import org.pcollections.TreePMap;
 
 import java.util.Map;
 
-/// Creates immutable sorted maps that share structure, so updates take logarithmic time.
+/// Creates immutable sorted maps that share structure, so updates take logarithmic time. They
+/// hold a server's tables, which are too large to copy in every step as `Values.put` does.
 final class PersistentMaps {
 
     private PersistentMaps() {}

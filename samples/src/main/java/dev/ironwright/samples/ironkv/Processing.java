@@ -49,7 +49,7 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
     }
 
     private static Host done(Host host) {
-        return host.with(Optional.empty());
+        return host.with(Host::receivedPacket, Optional.empty());
     }
 
     private List<Outcome.Move<Host>> get(GetRequest get) {
@@ -64,7 +64,7 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
     private List<Outcome.Move<Host>> set(SetRequest set) {
         if (!self.owns(at.self(), set.key())) return redirect(set.key());
         return answer(
-                self.with(self.h().set(set.key(), set.value()))
+                self.with(Host::h, self.h().set(set.key(), set.value()))
                         .executing(
                                 new AppSet(in.message().seqno(), set.key(), set.value()), bounds),
                 new Reply(set.key(), set.value()));
@@ -76,7 +76,7 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         var before = self.h().read(request.key());
         if (!request.writes()) return answer(self, new BytesReply(before));
         return answer(
-                self.with(self.h().write(request.key(), request.value())),
+                self.with(Host::h, self.h().write(request.key(), request.value())),
                 new BytesReply(before.map(_ -> "")));
     }
 
@@ -94,14 +94,14 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
     }
 
     private static Outcome.Move<Host> sent(Host from, HostId to, SingleDelivery.Sending sending) {
-        return Outcome.to(done(from.with(sending.sender()))).send(to, sending.message());
+        return Outcome.to(done(from.with(Host::sd, sending.sender()))).send(to, sending.message());
     }
 
     private Outcome.Move<Host> delegate(Delegate delegate) {
         if (!isHost(in.source())) return ignore();
         var map = self.delegationMap().delegating(delegate.range(), at.self());
         var table = self.h().without(delegate.range()).plus(delegate.table());
-        return Outcome.to(done(self.with(map, table)));
+        return Outcome.to(done(self.delegating(map, table)));
     }
 
     private Outcome.Move<Host> shard(Shard shard) {
@@ -115,9 +115,11 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         if (table.values().size() >= bounds.maxHashtableSize()) return ignore();
         if (!table.fitsInMessage()) return ignore();
         var sending = self.sd().send(recipient, new Delegate(range, table), bounds.maxSeqno());
-        if (sending.isEmpty()) return Outcome.to(done(self.with(self.delegationMap(), self.h())));
+        if (sending.isEmpty()) {
+            return Outcome.to(done(self.delegating(self.delegationMap(), self.h())));
+        }
         var map = self.delegationMap().delegating(range, recipient);
-        return sent(self.with(map, self.h().without(range)), recipient, sending.get());
+        return sent(self.delegating(map, self.h().without(range)), recipient, sending.get());
     }
 
     private boolean isHost(HostId host) {

@@ -44,7 +44,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
         }
         var message = new SingleMessage(seqno, destination, m);
         return Optional.of(
-                new Sending(with(destination, to(destination).sending(message)), message));
+                new Sending(withAckState(destination, to(destination).sending(message)), message));
     }
 
     /// Whether this is the next message from that source.
@@ -71,7 +71,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
                     PersistentMaps.copyOf(sendState).minus(destination));
         }
         return to(destination).numPacketsAcked() < ack.seqno()
-                ? with(destination, to(destination).acknowledged(ack.seqno()))
+                ? withAckState(destination, to(destination).acknowledged(ack.seqno()))
                 : this;
     }
 
@@ -84,7 +84,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
         return all.build();
     }
 
-    private SingleDelivery with(HostId destination, AckState state) {
+    private SingleDelivery withAckState(HostId destination, AckState state) {
         return new SingleDelivery(
                 receiveState, PersistentMaps.copyOf(sendState).plus(destination, state));
     }

@@ -1,5 +1,8 @@
 package dev.ironwright.samples.ironrsl;
 
+import static dev.ironwright.protocols.Values.replace;
+
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 
 import java.util.ArrayList;
@@ -17,11 +20,11 @@ public record Acceptor(
         Ballot maxBal,
         Map<Long, Vote> votes,
         List<Long> lastCheckpointedOperation,
-        long logTruncationPoint) {
+        long logTruncationPoint)
+        implements Copyable<Acceptor> {
 
     public Acceptor {
         votes = Persistent.copyOf(votes);
-        lastCheckpointedOperation = List.copyOf(lastCheckpointedOperation);
     }
 
     static Acceptor initial(int replicas) {
@@ -30,7 +33,7 @@ public record Acceptor(
 
     /// Phase 1b.
     Acceptor promising(Ballot ballot) {
-        return new Acceptor(ballot, votes, lastCheckpointedOperation, logTruncationPoint);
+        return with(Acceptor::maxBal, ballot);
     }
 
     /// Phase 2b: a vote beyond the end of the log moves the log's beginning.
@@ -41,8 +44,7 @@ public record Acceptor(
         if (logTruncationPoint <= opn) {
             next = next.plus(opn, new Vote(proposal.bal(), proposal.val()));
         }
-        return new Acceptor(proposal.bal(), next, lastCheckpointedOperation, point)
-                .forgettingVotesBefore(point);
+        return promising(proposal.bal()).with(Acceptor::votes, next).forgettingVotesBefore(point);
     }
 
     /// Discards the votes for slots before `opn`.
@@ -51,14 +53,16 @@ public record Acceptor(
     }
 
     private Acceptor forgettingVotesBefore(long opn) {
-        return new Acceptor(maxBal, Persistent.from(opn, votes), lastCheckpointedOperation, opn);
+        return with(Acceptor::votes, Persistent.from(opn, votes))
+                .with(Acceptor::logTruncationPoint, opn);
     }
 
     /// Records a replica's reported execution progress.
     Acceptor hearingCheckpoint(int replica, long opn) {
-        var next = new ArrayList<>(lastCheckpointedOperation);
-        next.set(replica, Math.max(next.get(replica), opn));
-        return new Acceptor(maxBal, votes, next, logTruncationPoint);
+        if (opn <= lastCheckpointedOperation.get(replica)) return this;
+        return with(
+                Acceptor::lastCheckpointedOperation,
+                replace(lastCheckpointedOperation, replica, opn));
     }
 
     /// The slot that a quorum is known to have reached.

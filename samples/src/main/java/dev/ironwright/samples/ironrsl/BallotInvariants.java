@@ -148,7 +148,6 @@ public interface BallotInvariants {
         }
     }
 
-    @SuppressWarnings("unused") // By servers, but their released code digest covers it.
     private static Ballot ballot(Replica replica) {
         return replica.proposer().maxBallotISent1a();
     }

@@ -1,6 +1,8 @@
 package dev.ironwright.samples.ironrsl;
 
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.plus;
+
+import dev.ironwright.protocols.Copyable;
 
 import java.util.Set;
 
@@ -8,22 +10,17 @@ import java.util.Set;
 ///
 /// @param seqno the number of its last request, initially 0
 /// @param answered the numbers of the requests whose replies it has received
-public record Client(long seqno, Set<Long> answered) {
-
-    public Client {
-        answered = ImmutableSortedSet.copyOf(answered);
-    }
+public record Client(long seqno, Set<Long> answered) implements Copyable<Client> {
 
     static Client initial() {
         return new Client(0, Set.of());
     }
 
     Client asking() {
-        return new Client(seqno + 1, answered);
+        return with(Client::seqno, seqno + 1);
     }
 
     Client hearing(long answer) {
-        var next = new ImmutableSortedSet.Builder<Long>(Long::compare).addAll(answered);
-        return new Client(seqno, next.add(answer).build());
+        return with(Client::answered, plus(answered, answer));
     }
 }

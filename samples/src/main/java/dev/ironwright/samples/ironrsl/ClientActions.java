@@ -1,5 +1,7 @@
 package dev.ironwright.samples.ironrsl;
 
+import static dev.ironwright.protocols.Values.filter;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
@@ -14,9 +16,9 @@ public interface ClientActions {
             long seqno = self.seqno() + 1;
             var request = bounds.parameters().application().request(at.index(), seqno);
             var known =
-                    at.hosts(Replica.class).stream()
-                            .filter(replica -> bounds.isContact(replica.index(), seqno))
-                            .toList();
+                    filter(
+                            at.hosts(Replica.class),
+                            replica -> bounds.isContact(replica.index(), seqno));
             return to(self.asking()).broadcast(known, new MessageRequest(seqno, request));
         }
     }

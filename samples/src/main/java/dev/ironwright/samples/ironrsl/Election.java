@@ -1,7 +1,11 @@
 package dev.ironwright.samples.ironrsl;
 
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.append;
+import static dev.ironwright.protocols.Values.concat;
+import static dev.ironwright.protocols.Values.filter;
+import static dev.ironwright.protocols.Values.plus;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
 
@@ -9,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// A replica's view-change state. The replica suspects the current view when a request has been
 /// pending for longer than one epoch (timeout period).
@@ -23,13 +26,8 @@ public record Election(
         long epochEndTime,
         long epochLength,
         List<Request> requestsReceivedThisEpoch,
-        List<Request> requestsReceivedPrevEpochs) {
-
-    public Election {
-        currentViewSuspectors = ImmutableSortedSet.copyOf(currentViewSuspectors);
-        requestsReceivedThisEpoch = List.copyOf(requestsReceivedThisEpoch);
-        requestsReceivedPrevEpochs = List.copyOf(requestsReceivedPrevEpochs);
-    }
+        List<Request> requestsReceivedPrevEpochs)
+        implements Copyable<Election> {
 
     static Election initial(Parameters parameters) {
         return new Election(
@@ -43,25 +41,12 @@ public record Election(
 
     /// All that were received and not executed, the oldest first.
     List<Request> pendingRequests() {
-        return Stream.of(requestsReceivedPrevEpochs, requestsReceivedThisEpoch)
-                .flatMap(List::stream)
-                .toList();
+        return concat(requestsReceivedPrevEpochs, requestsReceivedThisEpoch);
     }
 
     /// Another replica suspects the view that this one is in.
     Election suspectedBy(int replica) {
-        var suspectors =
-                new ImmutableSortedSet.Builder<Integer>(Integer::compare)
-                        .addAll(currentViewSuspectors)
-                        .add(replica)
-                        .build();
-        return new Election(
-                currentView,
-                suspectors,
-                epochEndTime,
-                epochLength,
-                requestsReceivedThisEpoch,
-                requestsReceivedPrevEpochs);
+        return with(Election::currentViewSuspectors, plus(currentViewSuspectors, replica));
     }
 
     /// Applies a heartbeat from the replica with this index.
@@ -91,26 +76,18 @@ public record Election(
     /// Starts an epoch with the baseline timeout, because no request is overdue.
     Election startingAnew(long clock, Parameters parameters) {
         long length = parameters.baselineViewTimeoutPeriod();
-        long end = parameters.boundedSum(clock, length);
-        return new Election(
-                currentView,
-                currentViewSuspectors,
-                end,
-                length,
-                List.of(),
-                requestsReceivedThisEpoch);
+        return with(Election::epochEndTime, parameters.boundedSum(clock, length))
+                .with(Election::epochLength, length)
+                .with(Election::requestsReceivedThisEpoch, List.of())
+                .with(Election::requestsReceivedPrevEpochs, requestsReceivedThisEpoch);
     }
 
     /// Suspects the view, because a request is overdue.
     Election suspecting(int myIndex, long clock, Parameters parameters) {
-        long end = parameters.boundedSum(clock, epochLength);
-        return new Election(
-                currentView,
-                suspectedBy(myIndex).currentViewSuspectors,
-                end,
-                epochLength,
-                List.of(),
-                parameters.bounded(pendingRequests()));
+        return suspectedBy(myIndex)
+                .with(Election::epochEndTime, parameters.boundedSum(clock, epochLength))
+                .with(Election::requestsReceivedThisEpoch, List.of())
+                .with(Election::requestsReceivedPrevEpochs, parameters.bounded(pendingRequests()));
     }
 
     boolean hasReceived(Request request) {
@@ -128,32 +105,23 @@ public record Election(
 
     Election reflectReceivedRequest(Request request, Parameters parameters) {
         if (hasReceived(request)) return this;
-        var next = Persistent.plus(requestsReceivedThisEpoch, request);
-        return with(parameters.bounded(next), requestsReceivedPrevEpochs);
+        var next = append(requestsReceivedThisEpoch, request);
+        return with(Election::requestsReceivedThisEpoch, parameters.bounded(next));
     }
 
     Election reflectExecutedRequestBatch(RequestBatch batch) {
         var executed = new HashMap<HostId, Long>();
         batch.requests().forEach(each -> executed.merge(each.client(), each.seqno(), Math::max));
         return with(
-                without(requestsReceivedThisEpoch, executed),
-                without(requestsReceivedPrevEpochs, executed));
+                        Election::requestsReceivedThisEpoch,
+                        without(requestsReceivedThisEpoch, executed))
+                .with(
+                        Election::requestsReceivedPrevEpochs,
+                        without(requestsReceivedPrevEpochs, executed));
     }
 
     /// Drops executed requests. `executed` holds each client's last executed sequence number.
     private static List<Request> without(List<Request> requests, Map<HostId, Long> executed) {
-        return requests.stream()
-                .filter(each -> each.seqno() > executed.getOrDefault(each.client(), -1L))
-                .toList();
-    }
-
-    private Election with(List<Request> thisEpoch, List<Request> prevEpochs) {
-        return new Election(
-                currentView,
-                currentViewSuspectors,
-                epochEndTime,
-                epochLength,
-                thisEpoch,
-                prevEpochs);
+        return filter(requests, each -> each.seqno() > executed.getOrDefault(each.client(), -1L));
     }
 }

@@ -149,7 +149,6 @@ public interface ExecutionInvariants {
                 && app.equals(executed(chosen.subList(0, Math.toIntExact(opsComplete)), bounds));
     }
 
-    @SuppressWarnings("unused") // By servers, but their released code digest covers it.
     private static Application.State executed(List<RequestBatch> batches, Bounds bounds) {
         var app = bounds.parameters().initialState();
         for (var batch : batches) {

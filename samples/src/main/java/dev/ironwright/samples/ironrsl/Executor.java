@@ -1,5 +1,6 @@
 package dev.ironwright.samples.ironrsl;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
 
@@ -17,7 +18,8 @@ public record Executor(
         long opsComplete,
         Ballot maxBalReflected,
         Optional<OutstandingOperation> nextOpToExecute,
-        ReplyCache replyCache) {
+        ReplyCache replyCache)
+        implements Copyable<Executor> {
 
     /// A decided batch that awaits execution, and the ballot that decided it.
     public record OutstandingOperation(RequestBatch v, Ballot bal) {}
@@ -35,8 +37,8 @@ public record Executor(
     }
 
     Executor getDecision(RequestBatch batch, Ballot ballot) {
-        var next = Optional.of(new OutstandingOperation(batch, ballot));
-        return new Executor(app, opsComplete, maxBalReflected, next, replyCache);
+        return with(
+                Executor::nextOpToExecute, Optional.of(new OutstandingOperation(batch, ballot)));
     }
 
     /// Executes the requests of a decided batch in order.
@@ -58,10 +60,6 @@ public record Executor(
         return app.newestReply(client)
                 .filter(reply -> seqno <= reply.seqno())
                 .or(() -> replyCache.answerTo(client, seqno));
-    }
-
-    Executor with(ReplyCache cache) {
-        return new Executor(app, opsComplete, maxBalReflected, nextOpToExecute, cache);
     }
 
     /// Takes over another replica's state; the reply cache stays what it is.

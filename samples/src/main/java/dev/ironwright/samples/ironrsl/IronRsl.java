@@ -18,6 +18,7 @@ import java.util.stream.LongStream;
 /// as it stands in the Ironclad repository of 2023, with IronFleet's names.
 @KeyValueService(when = "application=key_value")
 @Replicated(Replacement.class)
+@CompatibleCode(current = "d32da06b49d7d473", earlier = "e7d63a37603bcf96")
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
                 SchedulerActions,

@@ -19,6 +19,7 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
             Set<HostId> received2bMessageSenders, RequestBatch candidateLearnedValue) {
 
         public LearnerTuple {
+            // Stored states list the senders in order of arrival.
             received2bMessageSenders = ImmutableSet.copyOf(received2bMessageSenders);
         }
 

@@ -43,7 +43,7 @@ public interface MessageHandlers {
             var next = before.receiving(request, parameters);
             boolean queued = next.requestQueue().size() > before.requestQueue().size();
             if (!queued && next.equals(before)) return skip("has received it");
-            return to(self.with(next));
+            return to(self.with(Replica::proposer, next));
         }
     }
 
@@ -61,7 +61,7 @@ public interface MessageHandlers {
             if (!c.isReplica(in.source())) return skip("is not from a replica");
             if (!acceptor.maxBal().isBefore(bal)) return skip("has promised this or more");
             long point = acceptor.logTruncationPoint();
-            return to(self.with(acceptor.promising(bal)))
+            return to(self.with(Replica::acceptor, acceptor.promising(bal)))
                     .send(in.source(), new Message1b(bal, point, acceptor.votes()));
         }
     }
@@ -83,9 +83,10 @@ public interface MessageHandlers {
             if (proposer.received1bPackets().containsKey(in.source())) {
                 return skip("has heard this promise");
             }
+            var acceptor = self.acceptor().truncateLog(promise.logTruncationPoint());
             return to(
-                    self.with(proposer.hearing1b(in.source(), promise))
-                            .with(self.acceptor().truncateLog(promise.logTruncationPoint())));
+                    self.with(Replica::proposer, proposer.hearing1b(in.source(), promise))
+                            .with(Replica::acceptor, acceptor));
         }
     }
 
@@ -122,8 +123,8 @@ public interface MessageHandlers {
                 return skip("has promised a newer ballot");
             }
             if (proposal.opn() > parameters.maxIntegerVal()) return skip("there is no such slot");
-            return to(self.with(self.acceptor().voting(proposal, parameters.maxLogLength())))
-                    .broadcast(c.replicas(), vote);
+            var acceptor = self.acceptor().voting(proposal, parameters.maxLogLength());
+            return to(self.with(Replica::acceptor, acceptor)).broadcast(c.replicas(), vote);
         }
     }
 
@@ -142,7 +143,7 @@ public interface MessageHandlers {
             if (!c.isReplica(in.source())) return skip("is not from a replica");
             if (vote.bal().isBefore(learner.maxBallotSeen())) return skip("is stale");
             if (learner.hasHeard(in.source(), vote)) return skip("has heard this vote");
-            return to(self.with(learner.hearing(in.source(), vote)));
+            return to(self.with(Replica::learner, learner.hearing(in.source(), vote)));
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.ironwright.samples.ironrsl;
 
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.filter;
+import static dev.ironwright.protocols.Values.map;
+import static dev.ironwright.protocols.Values.union;
 
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Ghost;
@@ -28,10 +30,6 @@ public record Observer(
         History history)
         implements Ghost<Observer> {
 
-    public Observer {
-        misplaced = ImmutableSortedSet.copyOf(misplaced);
-    }
-
     static Observer of(Bounds bounds) {
         int lanes = bounds.recordsHistory() ? bounds.clients() * bounds.requests() : 0;
         return new Observer(
@@ -40,14 +38,15 @@ public record Observer(
 
     @Override
     public Observer after(HostStep step) {
-        var found = new ImmutableSortedSet.Builder<String>(String::compareTo).addAll(misplaced);
-        step.sent().stream()
-                .map(Packet::message)
-                .filter(message -> !belongs(message, step.action()))
-                .forEach(message -> found.add(message.getClass().getSimpleName()));
+        var unexpected = filter(step.sent(), packet -> !belongs(packet.message(), step.action()));
+        var typeNames = map(unexpected, packet -> packet.message().getClass().getSimpleName());
         boolean cached = watchCache && step.action() instanceof MessageHandlers.ReplyFromCache;
         return new Observer(
-                found.build(), watchCache, cachedReplySent || cached, requests, heard(step));
+                union(misplaced, typeNames),
+                watchCache,
+                cachedReplySent || cached,
+                requests,
+                heard(step));
     }
 
     private History heard(HostStep step) {

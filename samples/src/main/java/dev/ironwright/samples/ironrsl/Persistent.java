@@ -2,10 +2,10 @@ package dev.ironwright.samples.ironrsl;
 
 import org.pcollections.TreePMap;
 
-import java.util.List;
 import java.util.Map;
 
-/// Helpers for immutable collections. Maps share structure, so updates take logarithmic time.
+/// Immutable maps that share structure, so updates take logarithmic time. They hold the logs and
+/// tables of a server, which are too large to copy in every step as `Values.put` does.
 final class Persistent {
 
     private Persistent() {}
@@ -13,13 +13,6 @@ final class Persistent {
     /// Converts a map to a persistent one, unless it already is.
     static <K extends Comparable<? super K>, V> TreePMap<K, V> copyOf(Map<K, V> map) {
         return map instanceof TreePMap<K, V> persistent ? persistent : TreePMap.from(map);
-    }
-
-    /// Appends a request with a bulk copy, because the list can be long.
-    static List<Request> plus(List<Request> requests, Request request) {
-        var all = requests.toArray(new Request[requests.size() + 1]);
-        all[requests.size()] = request;
-        return List.of(all);
     }
 
     /// The entries from this key on.

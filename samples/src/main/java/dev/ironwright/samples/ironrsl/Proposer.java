@@ -1,13 +1,14 @@
 package dev.ironwright.samples.ironrsl;
 
-import com.google.common.collect.ImmutableSortedMap;
+import static dev.ironwright.protocols.Values.append;
+import static dev.ironwright.protocols.Values.put;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.samples.ironrsl.RslMessage.Message1b;
 
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,8 @@ public record Proposer(
         Map<HostId, Message1b> received1bPackets,
         Map<HostId, Long> highestSeqnoRequestedByClientThisView,
         Optional<Long> incompleteBatchTimer,
-        Election electionState) {
+        Election electionState)
+        implements Copyable<Proposer> {
 
     /// The proposer's phase. IronFleet's `current_state` numbers these 0, 1 and 2.
     public enum Phase {
@@ -36,8 +38,6 @@ public record Proposer(
     }
 
     public Proposer {
-        requestQueue = List.copyOf(requestQueue);
-        received1bPackets = ImmutableSortedMap.copyOf(received1bPackets);
         highestSeqnoRequestedByClientThisView =
                 Persistent.copyOf(highestSeqnoRequestedByClientThisView);
     }
@@ -61,20 +61,14 @@ public record Proposer(
                 Optional.ofNullable(highestSeqnoRequestedByClientThisView.get(request.client()));
         if (currentState == Phase.NOT_LEADER
                 || highest.filter(seqno -> request.seqno() <= seqno).isPresent()) {
-            return with(election);
+            return withElection(election);
         }
         var next =
                 Persistent.copyOf(highestSeqnoRequestedByClientThisView)
                         .plus(request.client(), request.seqno());
-        return new Proposer(
-                currentState,
-                Persistent.plus(requestQueue, request),
-                maxBallotISent1a,
-                nextOperationNumberToPropose,
-                received1bPackets,
-                next,
-                incompleteBatchTimer,
-                election);
+        return with(Proposer::requestQueue, append(requestQueue, request))
+                .with(Proposer::highestSeqnoRequestedByClientThisView, next)
+                .with(Proposer::electionState, election);
     }
 
     /// A request whose reply the state of the application remembers need not be noted here.
@@ -92,42 +86,20 @@ public record Proposer(
                 left = left.minus(client);
             }
         }
-        return new Proposer(
-                currentState,
-                requestQueue,
-                maxBallotISent1a,
-                nextOperationNumberToPropose,
-                received1bPackets,
-                left,
-                incompleteBatchTimer,
-                electionState);
+        return with(Proposer::highestSeqnoRequestedByClientThisView, left);
     }
 
     /// Phase 1a: starts the ballot that is its current view, with all requests that wait.
     Proposer enterNewView() {
-        return new Proposer(
-                Phase.PHASE_1,
-                electionState.pendingRequests(),
-                electionState.currentView(),
-                nextOperationNumberToPropose,
-                Map.of(),
-                Map.of(),
-                incompleteBatchTimer,
-                electionState);
+        return with(Proposer::currentState, Phase.PHASE_1)
+                .with(Proposer::requestQueue, electionState.pendingRequests())
+                .with(Proposer::maxBallotISent1a, electionState.currentView())
+                .with(Proposer::received1bPackets, Map.of())
+                .with(Proposer::highestSeqnoRequestedByClientThisView, Map.of());
     }
 
     Proposer hearing1b(HostId sender, Message1b promise) {
-        var next = new HashMap<>(received1bPackets);
-        next.put(sender, promise);
-        return new Proposer(
-                currentState,
-                requestQueue,
-                maxBallotISent1a,
-                nextOperationNumberToPropose,
-                next,
-                highestSeqnoRequestedByClientThisView,
-                incompleteBatchTimer,
-                electionState);
+        return with(Proposer::received1bPackets, put(received1bPackets, sender, promise));
     }
 
     boolean hasQuorumOf1bs(Constants c) {
@@ -138,15 +110,8 @@ public record Proposer(
 
     /// A quorum has promised: proposes from the slot on that the log begins with.
     Proposer enterPhase2(long logTruncationPoint) {
-        return new Proposer(
-                Phase.PHASE_2,
-                requestQueue,
-                maxBallotISent1a,
-                logTruncationPoint,
-                received1bPackets,
-                highestSeqnoRequestedByClientThisView,
-                incompleteBatchTimer,
-                electionState);
+        return with(Proposer::currentState, Phase.PHASE_2)
+                .with(Proposer::nextOperationNumberToPropose, logTruncationPoint);
     }
 
     /// False when somebody who promised has forgotten the votes for the next slot.
@@ -191,8 +156,8 @@ public record Proposer(
         return new RequestBatch(requestQueue.stream().limit(parameters.maxBatchSize()).toList());
     }
 
-    Proposer nominatingOldValue() {
-        return nominating(requestQueue, incompleteBatchTimer);
+    Proposer advancingSlot() {
+        return with(Proposer::nextOperationNumberToPropose, nextOperationNumberToPropose + 1);
     }
 
     Proposer nominatingNewValue(long clock, Parameters parameters) {
@@ -201,44 +166,21 @@ public record Proposer(
                 left.isEmpty()
                         ? Optional.<Long>empty()
                         : Optional.of(parameters.boundedSum(clock, parameters.maxBatchDelay()));
-        return nominating(left, timer);
-    }
-
-    private Proposer nominating(List<Request> queue, Optional<Long> timer) {
-        return new Proposer(
-                currentState,
-                queue,
-                maxBallotISent1a,
-                nextOperationNumberToPropose + 1,
-                received1bPackets,
-                highestSeqnoRequestedByClientThisView,
-                timer,
-                electionState);
+        return advancingSlot()
+                .with(Proposer::requestQueue, left)
+                .with(Proposer::incompleteBatchTimer, timer);
     }
 
     Proposer startingTimer(long clock, Parameters parameters) {
-        return new Proposer(
-                currentState,
-                requestQueue,
-                maxBallotISent1a,
-                nextOperationNumberToPropose,
-                received1bPackets,
-                highestSeqnoRequestedByClientThisView,
-                Optional.of(parameters.boundedSum(clock, parameters.maxBatchDelay())),
-                electionState);
+        long deadline = parameters.boundedSum(clock, parameters.maxBatchDelay());
+        return with(Proposer::incompleteBatchTimer, Optional.of(deadline));
     }
 
     /// In a new view it leads no more, and the requests wait with its election state.
-    Proposer with(Election election) {
-        boolean newView = electionState.currentView().isBefore(election.currentView());
-        return new Proposer(
-                newView ? Phase.NOT_LEADER : currentState,
-                newView ? List.of() : requestQueue,
-                maxBallotISent1a,
-                nextOperationNumberToPropose,
-                received1bPackets,
-                highestSeqnoRequestedByClientThisView,
-                incompleteBatchTimer,
-                election);
+    Proposer withElection(Election election) {
+        var next = with(Proposer::electionState, election);
+        if (!electionState.currentView().isBefore(election.currentView())) return next;
+        return next.with(Proposer::currentState, Phase.NOT_LEADER)
+                .with(Proposer::requestQueue, List.of());
     }
 }

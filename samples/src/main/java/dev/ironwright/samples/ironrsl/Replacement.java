@@ -40,19 +40,18 @@ public final class Replacement {
         if (2 * survivors.size() <= at.role().size() || truncated > executor.opsComplete()) {
             return Optional.empty();
         }
-        var votes = Persistent.from(truncated, newestVotes(survivors));
+        var acceptor =
+                initial.acceptor()
+                        .promising(promised)
+                        .with(Acceptor::votes, newestVotes(survivors))
+                        .truncateLog(truncated);
+        var learner = mergedLearner(survivors).forgetOperationsBefore(executor.opsComplete());
+        var proposer = idleProposer(initial, promised, Ballot.later(view, promised));
         return Optional.of(
-                initial.with(executor)
-                        .with(
-                                new Acceptor(
-                                        promised,
-                                        votes,
-                                        initial.acceptor().lastCheckpointedOperation(),
-                                        truncated))
-                        .with(
-                                mergedLearner(survivors)
-                                        .forgetOperationsBefore(executor.opsComplete()))
-                        .with(idleProposer(initial, promised, Ballot.later(view, promised))));
+                initial.with(Replica::executor, executor)
+                        .with(Replica::acceptor, acceptor)
+                        .with(Replica::learner, learner)
+                        .with(Replica::proposer, proposer));
     }
 
     /// Returns the newest vote per log index, from the surviving acceptors and learners.

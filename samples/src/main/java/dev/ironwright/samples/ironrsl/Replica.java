@@ -1,5 +1,6 @@
 package dev.ironwright.samples.ironrsl;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
 import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
@@ -13,7 +14,8 @@ public record Replica(
         Acceptor acceptor,
         Learner learner,
         Executor executor,
-        int nextActionIndex) {
+        int nextActionIndex)
+        implements Copyable<Replica> {
 
     static Replica initial(Local at, Parameters parameters) {
         return new Replica(
@@ -34,32 +36,8 @@ public record Replica(
         return proposer.electionState();
     }
 
-    Replica with(Proposer next) {
-        return new Replica(nextHeartbeatTime, next, acceptor, learner, executor, nextActionIndex);
-    }
-
-    Replica with(Election next) {
-        return with(proposer.with(next));
-    }
-
-    Replica with(Acceptor next) {
-        return new Replica(nextHeartbeatTime, proposer, next, learner, executor, nextActionIndex);
-    }
-
-    Replica with(Learner next) {
-        return new Replica(nextHeartbeatTime, proposer, acceptor, next, executor, nextActionIndex);
-    }
-
-    Replica with(Executor next) {
-        return new Replica(nextHeartbeatTime, proposer, acceptor, learner, next, nextActionIndex);
-    }
-
-    Replica nextHeartbeatAt(long time) {
-        return new Replica(time, proposer, acceptor, learner, executor, nextActionIndex);
-    }
-
-    Replica atAction(int index) {
-        return new Replica(nextHeartbeatTime, proposer, acceptor, learner, executor, index);
+    Replica withElection(Election next) {
+        return with(Replica::proposer, proposer.withElection(next));
     }
 
     Heartbeat heartbeat(int myIndex) {
@@ -70,8 +48,8 @@ public record Replica(
     }
 
     Replica hearingHeartbeat(int sender, Heartbeat heartbeat, long clock, Parameters parameters) {
-        return with(election().processHeartbeat(sender, heartbeat, clock, parameters))
-                .with(acceptor.hearingCheckpoint(sender, heartbeat.opnCkpt()));
+        return withElection(election().processHeartbeat(sender, heartbeat, clock, parameters))
+                .with(Replica::acceptor, acceptor.hearingCheckpoint(sender, heartbeat.opnCkpt()));
     }
 
     /// Returns true if it needs a state transfer: its next slot is truncated and it has fewer
@@ -89,14 +67,15 @@ public record Replica(
     /// A batch was executed: its slot and its requests need no more attention.
     Replica having(Executor.Executed executed) {
         var app = executed.executor().app();
-        return with(executed.executor())
-                .with(proposer.leavingTo(app, executed.batch()))
-                .with(election().reflectExecutedRequestBatch(executed.batch()))
-                .with(learner.forgetDecision(executor.opsComplete()));
+        return with(Replica::executor, executed.executor())
+                .with(Replica::proposer, proposer.leavingTo(app, executed.batch()))
+                .withElection(election().reflectExecutedRequestBatch(executed.batch()))
+                .with(Replica::learner, learner.forgetDecision(executor.opsComplete()));
     }
 
     /// Another replica's state makes the votes for the slots before superfluous.
     Replica adopting(AppStateSupply supply) {
-        return with(learner.forgetOperationsBefore(supply.opn())).with(executor.adopting(supply));
+        return with(Replica::learner, learner.forgetOperationsBefore(supply.opn()))
+                .with(Replica::executor, executor.adopting(supply));
     }
 }

@@ -1,9 +1,11 @@
 package dev.ironwright.samples.ironrsl;
 
+import static dev.ironwright.protocols.Values.append;
+import static dev.ironwright.protocols.Values.plus;
+
 import dev.ironwright.protocols.*;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -26,10 +28,9 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
                 if (batch.size() == maxBatchSize) continue;
                 for (int client = 0; client < clients; client++) {
                     for (int seqno = 1; seqno <= requests; seqno++) {
-                        var longer = new ArrayList<>(batch);
                         var asked = application.request(client, seqno);
-                        longer.add(new Request(new HostId("client", client), seqno, asked));
-                        batches.add(new RequestBatch(longer));
+                        var request = new Request(new HostId("client", client), seqno, asked);
+                        batches.add(new RequestBatch(append(batch, request)));
                     }
                 }
             }
@@ -40,20 +41,15 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
     /// The machine's state, all requests that it has executed, and all replies.
     public record State(Application.State app, Set<Request> requests, Set<Reply> replies) {
 
-        public State {
-            requests = Set.copyOf(requests);
-            replies = Set.copyOf(replies);
-        }
-
         State executing(RequestBatch batch) {
             var next = app;
-            var asked = new HashSet<>(requests);
-            var answered = new HashSet<>(replies);
+            var asked = requests;
+            var answered = replies;
             for (var request : batch.requests()) {
                 var answer = next.answer(request);
                 next = answer.state();
-                asked.add(request);
-                answered.add(answer.reply());
+                asked = plus(asked, request);
+                answered = plus(answered, answer.reply());
             }
             return new State(next, asked, answered);
         }

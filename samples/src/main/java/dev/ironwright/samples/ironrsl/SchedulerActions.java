@@ -1,5 +1,7 @@
 package dev.ironwright.samples.ironrsl;
 
+import static dev.ironwright.protocols.Values.map;
+
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
@@ -25,7 +27,7 @@ public interface SchedulerActions {
             var view = self.election().currentView();
             if (!c.leads(view)) return skip("does not lead the view");
             if (!proposer.maxBallotISent1a().isBefore(view)) return skip("has started it");
-            return to(self.with(proposer.enterNewView()))
+            return to(self.with(Replica::proposer, proposer.enterNewView()))
                     .broadcast(c.replicas(), new Message1a(view));
         }
     }
@@ -44,7 +46,7 @@ public interface SchedulerActions {
             if (proposer.currentState() != Phase.PHASE_1) return skip("is not in phase 1");
             if (!proposer.hasQuorumOf1bs(c)) return skip("no quorum has promised");
             long point = self.acceptor().logTruncationPoint();
-            return to(self.with(proposer.enterPhase2(point)))
+            return to(self.with(Replica::proposer, proposer.enterPhase2(point)))
                     .broadcast(
                             c.replicas(), new StartingPhase2(proposer.maxBallotISent1a(), point));
         }
@@ -82,19 +84,19 @@ public interface SchedulerActions {
         private Outcome<Replica> nominate(Replica self, Constants c) {
             var proposer = self.proposer();
             var old = proposer.existingProposal();
-            if (old.isPresent()) return propose(self, proposer.nominatingOldValue(), old.get(), c);
+            if (old.isPresent()) return propose(self, proposer.advancingSlot(), old.get(), c);
             if (proposer.existVotesAfterNextSlot() || proposer.batchIsDue(clock, parameters)) {
                 var next = proposer.nominatingNewValue(clock, parameters);
                 return propose(self, next, proposer.nextBatch(parameters), c);
             }
             if (!proposer.needsTimer()) return skip("no request waits, or it may wait longer");
-            return to(self.with(proposer.startingTimer(clock, parameters)));
+            return to(self.with(Replica::proposer, proposer.startingTimer(clock, parameters)));
         }
 
         private Outcome<Replica> propose(
                 Replica self, Proposer next, RequestBatch batch, Constants c) {
             long opn = self.proposer().nextOperationNumberToPropose();
-            return to(self.with(next))
+            return to(self.with(Replica::proposer, next))
                     .broadcast(c.replicas(), new Message2a(next.maxBallotISent1a(), opn, batch));
         }
     }
@@ -112,7 +114,7 @@ public interface SchedulerActions {
             var c = Constants.of(at, parameters);
             long opn = self.acceptor().nthHighestCheckpoint(c.quorum());
             if (opn <= self.acceptor().logTruncationPoint()) return skip("nothing to forget");
-            return to(self.with(self.acceptor().truncateLog(opn)));
+            return to(self.with(Replica::acceptor, self.acceptor().truncateLog(opn)));
         }
     }
 
@@ -133,7 +135,8 @@ public interface SchedulerActions {
             int votes = tuple.get().received2bMessageSenders().size();
             if (votes < c.quorum()) return skip("no quorum has voted");
             var batch = tuple.get().candidateLearnedValue();
-            return to(self.with(executor.getDecision(batch, self.learner().maxBallotSeen())));
+            var decided = executor.getDecision(batch, self.learner().maxBallotSeen());
+            return to(self.with(Replica::executor, decided));
         }
     }
 
@@ -152,10 +155,8 @@ public interface SchedulerActions {
                 return skip("there are no more slots");
             }
             var executed = self.executor().execute(next.get());
-            return oneOf(
-                    parameters.caches(self.executor().replyCache(), executed.replies()).stream()
-                            .map(cache -> answering(self.having(executed), cache, executed))
-                            .toList());
+            var caches = parameters.caches(self.executor().replyCache(), executed.replies());
+            return oneOf(map(caches, cache -> answering(self.having(executed), cache, executed)));
         }
 
         private Outcome.Move<Replica> answering(
@@ -165,8 +166,9 @@ public interface SchedulerActions {
                 var answer = new MessageReply(reply.seqno(), reply.reply());
                 answers.add(new Outcome.Send(reply.client(), answer));
             }
+            var executor = next.executor().with(Executor::replyCache, cache);
             return new Outcome.Move<>(
-                    next.with(next.executor().with(cache)), answers, Optional.empty());
+                    next.with(Replica::executor, executor), answers, Optional.empty());
         }
     }
 
@@ -187,8 +189,8 @@ public interface SchedulerActions {
                 return skip("no request waits");
             }
             return election.requestsReceivedPrevEpochs().isEmpty()
-                    ? to(self.with(election.startingAnew(clock, parameters)))
-                    : to(self.with(election.suspecting(at.index(), clock, parameters)));
+                    ? to(self.withElection(election.startingAnew(clock, parameters)))
+                    : to(self.withElection(election.suspecting(at.index(), clock, parameters)));
         }
     }
 
@@ -210,7 +212,9 @@ public interface SchedulerActions {
             if (election.currentView().seqno() >= parameters.maxIntegerVal()) {
                 return skip("there are no more views");
             }
-            return to(self.with(election.enteringNextView(c.replicas().size(), clock, parameters)));
+            return to(
+                    self.withElection(
+                            election.enteringNextView(c.replicas().size(), clock, parameters)));
         }
     }
 
@@ -227,7 +231,7 @@ public interface SchedulerActions {
             var c = Constants.of(at, parameters);
             if (clock < self.nextHeartbeatTime()) return skip("it is not yet time");
             long next = parameters.boundedSum(clock, parameters.heartbeatPeriod());
-            return to(self.nextHeartbeatAt(next))
+            return to(self.with(Replica::nextHeartbeatTime, next))
                     .broadcast(c.replicas(), self.heartbeat(at.index()));
         }
     }

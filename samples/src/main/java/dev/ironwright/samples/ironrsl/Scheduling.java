@@ -1,5 +1,7 @@
 package dev.ironwright.samples.ironrsl;
 
+import static dev.ironwright.protocols.Values.map;
+
 import dev.ironwright.protocols.Outcome;
 
 import java.util.function.Supplier;
@@ -31,14 +33,15 @@ public enum Scheduling {
         int next = (self.nextActionIndex() + 1) % ACTIONS;
         return switch (outcome) {
             case Outcome.Skip<Replica> _, Outcome.Stay<Replica> _ ->
-                    Outcome.to(self.atAction(next));
+                    Outcome.to(self.with(Replica::nextActionIndex, next));
             case Outcome.Move<Replica> move -> at(next, move);
             case Outcome.OneOf<Replica>(var moves) ->
-                    Outcome.oneOf(moves.stream().map(move -> at(next, move)).toList());
+                    Outcome.oneOf(map(moves, move -> at(next, move)));
         };
     }
 
     private static Outcome.Move<Replica> at(int index, Outcome.Move<Replica> move) {
-        return new Outcome.Move<>(move.next().atAction(index), move.sent(), move.shared());
+        return new Outcome.Move<>(
+                move.next().with(Replica::nextActionIndex, index), move.sent(), move.shared());
     }
 }

@@ -168,7 +168,7 @@ public interface SearchLimits {
         public Outcome<Replica> step(Replica self, Local at) {
             if (self.nextActionIndex() != action) return skip("it is the turn of another action");
             if (!bounds.leavesOut(action, self)) return skip("takes its turn");
-            return to(self.atAction((action + 1) % Scheduling.ACTIONS));
+            return to(self.with(Replica::nextActionIndex, (action + 1) % Scheduling.ACTIONS));
         }
     }
 }

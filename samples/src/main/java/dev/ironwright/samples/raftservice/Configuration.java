@@ -1,6 +1,6 @@
 package dev.ironwright.samples.raftservice;
 
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.minus;
 
 import dev.ironwright.protocols.HostId;
 
@@ -12,16 +12,12 @@ import java.util.function.ToLongFunction;
 /// The set of voting members, effective from a log index.
 public record Configuration(long index, Set<HostId> members) {
 
-    public Configuration {
-        members = ImmutableSortedSet.copyOf(members);
-    }
-
     boolean has(HostId server) {
         return members.contains(server);
     }
 
     List<HostId> others(HostId self) {
-        return members.stream().filter(it -> !it.equals(self)).toList();
+        return List.copyOf(minus(members, self));
     }
 
     /// Whether more than half of the members are among these.

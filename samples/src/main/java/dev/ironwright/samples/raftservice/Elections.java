@@ -1,6 +1,6 @@
 package dev.ironwright.samples.raftservice;
 
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.plus;
 
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.raftservice.Part.Candidate;
@@ -11,22 +11,16 @@ import dev.ironwright.samples.raftservice.RaftMessage.RequestVote;
 import dev.ironwright.samples.raftservice.RaftMessage.VoteGranted;
 
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Raft's leader election actions, including pre-vote.
 public interface Elections {
-
-    private static Set<HostId> plus(Set<HostId> votes, HostId voter) {
-        return Stream.concat(votes.stream(), Stream.of(voter))
-                .collect(ImmutableSortedSet.toImmutableSortedSet(HostId::compareTo));
-    }
 
     /// Becomes a candidate in the next term and requests votes.
     private static Outcome<Server> standing(Server self, Local at) {
         var next =
                 self.hearing(self.term() + 1)
                         .votingFor(at.self())
-                        .with(new Candidate(Set.of(at.self())));
+                        .with(Server::part, new Candidate(Set.of(at.self())));
         var log = next.log();
         if (log.configuration().isMajority(Set.of(at.self()))) return Leading.begin(next, at);
         return Outcome.to(next)
@@ -44,11 +38,11 @@ public interface Elections {
             if (self.leads()) return skip("leads");
             if (!log.configuration().has(at.self())) return skip("is no member");
             if (now < self.alarm()) return skip("may still hear from a leader");
-            var next = self.wakingAt(now + parameters.patience(at));
+            var next = self.with(Server::alarm, now + parameters.patience(at));
             if (!parameters.preVote() || log.configuration().isMajority(Set.of(at.self()))) {
                 return standing(next, at);
             }
-            return to(next.with(new PreCandidate(Set.of(at.self()))))
+            return to(next.with(Server::part, new PreCandidate(Set.of(at.self()))))
                     .broadcast(
                             log.configuration().others(at.self()),
                             new RequestPreVote(self.term(), log.last(), log.lastTerm()));
@@ -79,7 +73,7 @@ public interface Elections {
             if (in.message().term() != self.term()) return stay();
             var all = plus(votes, in.source());
             if (self.log().configuration().isMajority(all)) return standing(self, at);
-            return to(self.with(new PreCandidate(all)));
+            return to(self.with(Server::part, new PreCandidate(all)));
         }
     }
 
@@ -94,7 +88,8 @@ public interface Elections {
             var next = self.hearing(ask.term());
             if (next.votedFor().isPresent()) return to(next);
             if (next.log().isNewerThan(ask.lastIndex(), ask.lastTerm())) return to(next);
-            return to(next.votingFor(in.source()).wakingAt(now + parameters.patience(at)))
+            long alarm = now + parameters.patience(at);
+            return to(next.votingFor(in.source()).with(Server::alarm, alarm))
                     .send(in.source(), new VoteGranted(next.term()));
         }
     }
@@ -107,7 +102,7 @@ public interface Elections {
             if (in.message().term() != self.term()) return stay();
             var all = plus(votes, in.source());
             if (self.log().configuration().isMajority(all)) return Leading.begin(self, at);
-            return to(self.with(new Candidate(all)));
+            return to(self.with(Server::part, new Candidate(all)));
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.ironwright.samples.raftservice;
 
-import com.google.common.collect.ImmutableSortedSet;
-
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.SessionTable;
 
@@ -31,12 +29,7 @@ public record Entry(long term, Content content) {
     public record Execute(HostId client, long number, String text) implements Asked {}
 
     /// A membership change, which takes effect as soon as it is appended.
-    public record Members(HostId client, long number, Set<HostId> members) implements Asked {
-
-        public Members {
-            members = ImmutableSortedSet.copyOf(members);
-        }
-    }
+    public record Members(HostId client, long number, Set<HostId> members) implements Asked {}
 
     /// True of the entry that this client asked for with this number.
     boolean answers(HostId client, long number) {

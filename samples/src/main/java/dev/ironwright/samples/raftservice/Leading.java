@@ -1,6 +1,7 @@
 package dev.ironwright.samples.raftservice;
 
-import com.google.common.collect.Maps;
+import static dev.ironwright.protocols.Values.filter;
+import static dev.ironwright.protocols.Values.mapOf;
 
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
@@ -20,19 +21,22 @@ final class Leading {
     /// Becomes leader, appends a no-op entry and schedules an immediate heartbeat.
     static Outcome<Server> begin(Server self, Local at) {
         var progress = new Progress(self.log().last() + 1, 0, 0);
-        var leader = new Leader(Maps.toMap(at.peers(), _ -> progress), 0, List.of());
-        return append(self.with(leader).wakingAt(0), new Entry.Begin(), at);
+        var leader = new Leader(mapOf(at.peers(), _ -> progress), 0, List.of());
+        return append(
+                self.with(Server::part, leader).with(Server::alarm, 0L), new Entry.Begin(), at);
     }
 
     static Outcome<Server> append(Server self, Entry.Content content, Local at) {
-        return settle(self.with(self.log().plus(new Entry(self.term(), content))), at);
+        return settle(self.with(Server::log, self.log().plus(new Entry(self.term(), content))), at);
     }
 
     /// Commits, applies and replies to the entries on a majority. Steps down if it was removed.
     static Outcome<Server> settle(Server self, Local at) {
         var next = self.committing(committed(self));
         var replies = replies(self, next);
-        if (next.isRemoved(at.self())) return answering(next.with(new Follower()), replies);
+        if (next.isRemoved(at.self())) {
+            return answering(next.with(Server::part, new Follower()), replies);
+        }
         return answerReads(next, replies);
     }
 
@@ -67,11 +71,7 @@ final class Leading {
                 leader.reachedByMajority(
                         self.log().configuration(), leader.round(), Progress::round);
         var all = new ArrayList<>(replies);
-        var waiting = new ArrayList<Part.Read>();
         for (var read : leader.reads()) {
-            if (read.round() > round) {
-                waiting.add(read);
-            }
             // Without peers, no response to the round will come. The read stays recorded,
             // because stored journals contain the round that it starts.
             if (read.round() <= round || leader.others().isEmpty()) {
@@ -79,7 +79,8 @@ final class Leading {
                 all.add(new Outcome.Send(read.client(), new Reply(read.number(), value)));
             }
         }
-        return answering(self.with(leader.with(waiting)), all);
+        var waiting = filter(leader.reads(), read -> read.round() > round);
+        return answering(self.with(Server::part, leader.with(Leader::reads, waiting)), all);
     }
 
     private static Outcome<Server> answering(Server next, List<Outcome.Send> replies) {

@@ -1,5 +1,10 @@
 package dev.ironwright.samples.raftservice;
 
+import static dev.ironwright.protocols.Values.append;
+import static dev.ironwright.protocols.Values.filter;
+import static dev.ironwright.protocols.Values.prepend;
+
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.samples.raftservice.RaftMessage.AppendEntries;
 
@@ -8,7 +13,6 @@ import org.pcollections.TreePVector;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// A Raft log, indexed from 1. A prefix of applied entries may be compacted.
 ///
@@ -16,13 +20,12 @@ import java.util.stream.Stream;
 /// @param baseTerm the term of that entry, or 0
 /// @param entries the entries after `base`
 /// @param configurations the membership at `base` and after each later change
-public record Log(
-        long base, long baseTerm, List<Entry> entries, List<Configuration> configurations) {
+public record Log(long base, long baseTerm, List<Entry> entries, List<Configuration> configurations)
+        implements Copyable<Log> {
 
     public Log {
         // A longer log shares what it has in common with the one before.
         entries = TreePVector.from(entries);
-        configurations = List.copyOf(configurations);
     }
 
     static Log startingWith(Set<HostId> members) {
@@ -72,33 +75,23 @@ public record Log(
     }
 
     Log plus(Entry entry) {
-        var longer = TreePVector.from(entries).plus(entry);
-        return entry.content() instanceof Entry.Members change
-                ? new Log(base, baseTerm, longer, with(change))
-                : new Log(base, baseTerm, longer, configurations);
-    }
-
-    private List<Configuration> with(Entry.Members change) {
-        var next = new Configuration(last() + 1, change.members());
-        return Stream.concat(configurations.stream(), Stream.of(next)).toList();
+        var longer = with(Log::entries, TreePVector.from(entries).plus(entry));
+        if (!(entry.content() instanceof Entry.Members change)) return longer;
+        var configuration = new Configuration(last() + 1, change.members());
+        return longer.with(Log::configurations, append(configurations, configuration));
     }
 
     /// Removes the entries after an index.
     private Log upTo(long index) {
-        return new Log(
-                base,
-                baseTerm,
-                entries.stream().limit(index - base).toList(),
-                configurations.stream().filter(it -> it.index() <= index).toList());
+        return with(Log::entries, entries.stream().limit(index - base).toList())
+                .with(Log::configurations, filter(configurations, it -> it.index() <= index));
     }
 
     /// Compacts the entries up to and including an index.
     Log forgetting(long index) {
         var known =
-                Stream.concat(
-                        Stream.of(configurationAt(index)),
-                        configurations.stream().filter(it -> it.index() > index));
-        return new Log(index, termAt(index), after(index), known.toList());
+                prepend(configurationAt(index), filter(configurations, it -> it.index() > index));
+        return new Log(index, termAt(index), after(index), known);
     }
 
     /// Raft's consistency check. Compacted entries are committed, so they match the leader's.

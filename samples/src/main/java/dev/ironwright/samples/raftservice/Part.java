@@ -1,12 +1,11 @@
 package dev.ironwright.samples.raftservice;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
+import static dev.ironwright.protocols.Values.append;
+import static dev.ironwright.protocols.Values.put;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,34 +21,20 @@ public sealed interface Part {
     /// A server that is collecting pre-votes before it starts an election.
     ///
     /// @param votes the servers that granted one, including itself
-    record PreCandidate(Set<HostId> votes) implements Part {
-
-        public PreCandidate {
-            votes = ImmutableSortedSet.copyOf(votes);
-        }
-    }
+    record PreCandidate(Set<HostId> votes) implements Part {}
 
     /// A server that is collecting votes in an election.
     ///
     /// @param votes the servers that voted for it, including itself
-    record Candidate(Set<HostId> votes) implements Part {
-
-        public Candidate {
-            votes = ImmutableSortedSet.copyOf(votes);
-        }
-    }
+    record Candidate(Set<HostId> votes) implements Part {}
 
     /// A leader's state. It also replicates to non-members, so that they are current when
     /// added.
     ///
     /// @param round the latest heartbeat round started to confirm reads
     /// @param reads the pending reads
-    record Leader(Map<HostId, Progress> others, long round, List<Read> reads) implements Part {
-
-        public Leader {
-            others = ImmutableSortedMap.copyOf(others);
-            reads = List.copyOf(reads);
-        }
+    record Leader(Map<HostId, Progress> others, long round, List<Read> reads)
+            implements Part, Copyable<Leader> {
 
         /// Returns the highest value that a majority has reached, using `own` for the leader.
         long reachedByMajority(Configuration members, long own, ToLongFunction<Progress> reached) {
@@ -61,20 +46,14 @@ public sealed interface Part {
             return Optional.ofNullable(others.get(other)).orElseThrow();
         }
 
-        Leader with(HostId other, Progress progress) {
-            var next = new HashMap<>(others);
-            next.put(other, progress);
-            return new Leader(next, round, reads);
-        }
-
-        Leader with(List<Read> waiting) {
-            return new Leader(others, round, waiting);
+        Leader withProgress(HostId other, Progress progress) {
+            return with(Leader::others, put(others, other, progress));
         }
 
         /// A read waits for a majority to answer to the next round, which begins after it was asked.
         Leader reading(HostId client, long number, String key) {
             var next = new Read(client, number, key, round + 1);
-            return with(ImmutableList.<Read>builder().addAll(reads).add(next).build());
+            return with(Leader::reads, append(reads, next));
         }
 
         boolean isReading(HostId client, long number) {
@@ -88,7 +67,7 @@ public sealed interface Part {
         }
 
         Leader beginningRound() {
-            return new Leader(others, round + 1, reads);
+            return with(Leader::round, round + 1);
         }
 
         /// Returns whether these followers have replicated the log up to an index.
@@ -109,10 +88,10 @@ public sealed interface Part {
     /// @param next the index of the next entry to send (nextIndex)
     /// @param match the highest index known to be replicated (matchIndex)
     /// @param round the last heartbeat round acknowledged
-    record Progress(long next, long match, long round) {
+    record Progress(long next, long match, long round) implements Copyable<Progress> {
 
         Progress sent(long last) {
-            return new Progress(Math.max(next, last + 1), match, round);
+            return with(Progress::next, Math.max(next, last + 1));
         }
 
         Progress hearing(long index, long answered) {
@@ -122,7 +101,7 @@ public sealed interface Part {
 
         /// Resets `next` after resending the entries up to `last`.
         Progress sentAgain(long last) {
-            return new Progress(last + 1, match, round);
+            return with(Progress::next, last + 1);
         }
     }
 

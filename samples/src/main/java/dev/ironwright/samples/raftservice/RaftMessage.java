@@ -50,10 +50,6 @@ public sealed interface RaftMessage extends Message {
             long round)
             implements FromLeader {
 
-        public AppendEntries {
-            entries = List.copyOf(entries);
-        }
-
         @Override
         public long last() {
             return previous + entries.size();

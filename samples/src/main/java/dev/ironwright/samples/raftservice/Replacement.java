@@ -34,6 +34,9 @@ public final class Replacement {
         }
         if (!donor.log().configuration().isMajority(survivors.keySet())) return Optional.empty();
         return Optional.of(
-                initial.hearing(term).votingFor(at.self()).with(donor.log()).with(donor.store()));
+                initial.hearing(term)
+                        .votingFor(at.self())
+                        .with(Server::log, donor.log())
+                        .with(Server::store, donor.store()));
     }
 }

@@ -41,11 +41,12 @@ public interface Replication {
             for (var other : at.peers()) {
                 var progress = leader.progress(other);
                 var message = messageFrom(progress.next(), self, next.round(), parameters);
-                next = next.with(other, progress.sent(message.last()));
+                next = next.withProgress(other, progress.sent(message.last()));
                 sent.add(new Outcome.Send(other, message));
             }
             return new Outcome.Move<>(
-                    self.with(next).wakingAt(now + parameters.heartbeatPeriod()),
+                    self.with(Server::part, next)
+                            .with(Server::alarm, now + parameters.heartbeatPeriod()),
                     sent,
                     Optional.empty());
         }
@@ -65,7 +66,7 @@ public interface Replication {
                                 in.source(), new Refused(next.term(), next.log().before(append)));
             }
             long known = Math.min(append.commitIndex(), append.last());
-            return to(next.with(next.log().copying(append)).committing(known))
+            return to(next.with(Server::log, next.log().copying(append)).committing(known))
                     .send(in.source(), new Appended(next.term(), append.last(), append.round()));
         }
     }
@@ -80,7 +81,9 @@ public interface Replication {
             if (self.leads(install.term())) return stay();
             var next = self.hearing(install.term()).following(now, at, parameters);
             if (install.last() > next.commitIndex()) {
-                next = next.with(Log.after(install.snapshot())).with(install.snapshot().store());
+                next =
+                        next.with(Server::log, Log.after(install.snapshot()))
+                                .with(Server::store, install.snapshot().store());
             }
             return to(next).send(
                             in.source(),
@@ -96,8 +99,9 @@ public interface Replication {
             if (!(self.part() instanceof Leader leader)) return stay();
             if (copied.term() != self.term()) return stay();
             var known = leader.progress(in.source());
-            var next = known.hearing(copied.index(), copied.round());
-            return Leading.settle(self.with(leader.with(in.source(), next)), at);
+            var next =
+                    leader.withProgress(in.source(), known.hearing(copied.index(), copied.round()));
+            return Leading.settle(self.with(Server::part, next), at);
         }
     }
 
@@ -111,8 +115,8 @@ public interface Replication {
             var known = leader.progress(in.source());
             if (refused.index() < known.match()) return stay();
             var message = messageFrom(refused.index() + 1, self, leader.round(), parameters);
-            return to(self.with(leader.with(in.source(), known.sentAgain(message.last()))))
-                    .send(in.source(), message);
+            var next = leader.withProgress(in.source(), known.sentAgain(message.last()));
+            return to(self.with(Server::part, next)).send(in.source(), message);
         }
     }
 
@@ -123,7 +127,7 @@ public interface Replication {
             long applied = self.commitIndex() - self.log().base();
             if (applied <= parameters.logLength()) return skip("has place for its log");
             long index = self.commitIndex() - parameters.logLength() / 2;
-            return to(self.with(self.log().forgetting(index)));
+            return to(self.with(Server::log, self.log().forgetting(index)));
         }
     }
 }

@@ -1,7 +1,8 @@
 package dev.ironwright.samples.raftservice;
 
-import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Sets;
+import static dev.ironwright.protocols.Values.difference;
+import static dev.ironwright.protocols.Values.minus;
+import static dev.ironwright.protocols.Values.plus;
 
 import dev.ironwright.protocols.*;
 import dev.ironwright.samples.raftservice.RaftMessage.Reply;
@@ -17,11 +18,9 @@ public interface Requests {
     private static Optional<Set<HostId>> changed(Set<HostId> members, Command command, Local at) {
         return switch (command) {
             case Command.Add(int server) when server < at.role().size() ->
-                    Optional.of(Sets.union(members, Set.of(at.role().get(server))));
+                    Optional.of(plus(members, at.role().get(server)));
             case Command.Remove(int server) when server < at.role().size() ->
-                    Optional.of(Sets.difference(members, Set.of(at.role().get(server))))
-                            .filter(it -> !it.isEmpty())
-                            .map(ImmutableSortedSet::copyOf);
+                    Optional.of(minus(members, at.role().get(server))).filter(it -> !it.isEmpty());
             default -> Optional.empty();
         };
     }
@@ -66,8 +65,8 @@ public interface Requests {
                 return to(self).send(in.source(), new Reply(number, value));
             }
             if (self.leader().isReading(in.source(), number)) return stay();
-            var next = self.leader().reading(in.source(), number, key);
-            return Leading.settle(self.with(next), at);
+            var leader = self.leader().reading(in.source(), number, key);
+            return Leading.settle(self.with(Server::part, leader), at);
         }
 
         /// Adds or removes one server. The leader must first commit an entry in its own term.
@@ -76,7 +75,7 @@ public interface Requests {
             var now = self.log().configuration();
             if (now.index() > self.commitIndex()) return skip("the last change is not committed");
             if (!self.knowsWhatIsCommitted()) return skip("has committed nothing in its term");
-            var added = Sets.difference(members, now.members());
+            var added = difference(members, now.members());
             if (!self.leader().hasCaughtUp(added, self.commitIndex() - parameters.batchSize())) {
                 return skip("the new server lacks too much");
             }

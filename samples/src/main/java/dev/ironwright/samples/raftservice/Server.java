@@ -1,5 +1,6 @@
 package dev.ironwright.samples.raftservice;
 
+import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.samples.raftservice.Part.Follower;
@@ -22,7 +23,8 @@ public record Server(
         Store store,
         Part part,
         long trustsUntil,
-        long alarm) {
+        long alarm)
+        implements Copyable<Server> {
 
     static Server startingWith(Set<HostId> members) {
         return new Server(
@@ -63,44 +65,26 @@ public record Server(
     Server hearing(long other) {
         if (other <= term) return this;
         long next = leads() ? 0 : alarm;
-        return new Server(other, Optional.empty(), log, store, new Follower(), trustsUntil, next);
+        return with(Server::term, other)
+                .with(Server::votedFor, Optional.empty())
+                .with(Server::part, new Follower())
+                .with(Server::alarm, next);
     }
 
     /// Resets the election timer after a message from the current leader.
     Server following(long now, Local at, Parameters parameters) {
-        return new Server(
-                term,
-                votedFor,
-                log,
-                store,
-                new Follower(),
-                now + parameters.electionTimeout(),
-                now + parameters.patience(at));
+        return with(Server::part, new Follower())
+                .with(Server::trustsUntil, now + parameters.electionTimeout())
+                .with(Server::alarm, now + parameters.patience(at));
     }
 
     Server votingFor(HostId candidate) {
-        return new Server(term, Optional.of(candidate), log, store, part, trustsUntil, alarm);
-    }
-
-    Server wakingAt(long time) {
-        return new Server(term, votedFor, log, store, part, trustsUntil, time);
-    }
-
-    Server with(Log other) {
-        return new Server(term, votedFor, other, store, part, trustsUntil, alarm);
-    }
-
-    Server with(Store other) {
-        return new Server(term, votedFor, log, other, part, trustsUntil, alarm);
-    }
-
-    Server with(Part other) {
-        return new Server(term, votedFor, log, store, other, trustsUntil, alarm);
+        return with(Server::votedFor, Optional.of(candidate));
     }
 
     /// Returns the persistent state that survives a crash.
     Server crashed() {
-        return with(new Follower());
+        return with(Server::part, new Follower());
     }
 
     /// Applies the log up to an index.
@@ -109,7 +93,7 @@ public record Server(
         while (next.applied() < index) {
             next = next.applying(log.at(next.applied() + 1));
         }
-        return with(next);
+        return with(Server::store, next);
     }
 
     Snapshot snapshot() {

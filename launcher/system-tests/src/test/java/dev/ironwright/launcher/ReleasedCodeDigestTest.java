@@ -1,0 +1,120 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.runtime.ClusterCommands;
+import dev.ironwright.runtime.ClusterConfiguration;
+import dev.ironwright.runtime.HostCode;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// The built-in services name their released code digests, and open the data of that code.
+///
+/// The archive was written by release 27a6e716. Its servers were killed, so each data directory
+/// has a journal that must be replayed.
+@Tag("integration")
+class ReleasedCodeDigestTest {
+
+    private static final List<String> SERVICES = List.of("iron-rsl", "iron-kv", "raft-service");
+    private static final String ARCHIVE = "released-servers-with-digests.zip";
+    private static final Map<String, HostCode> CODE_BY_SERVICE = new HashMap<>();
+
+    @TempDir private static Path classes;
+    @TempDir private Path folder;
+
+    @BeforeAll
+    static void compileServices() throws IOException {
+        for (var service : SERVICES) {
+            var servers =
+                    GeneratedServers.compile(
+                            GeneratedSamples.of(service), classes.resolve(service));
+            CODE_BY_SERVICE.put(service, servers.code());
+        }
+    }
+
+    private static HostCode codeOf(String service) {
+        return Objects.requireNonNull(CODE_BY_SERVICE.get(service));
+    }
+
+    /// Every released digest has a row here and an entry in the model's `earlier`.
+    @ParameterizedTest
+    @CsvSource({
+        "iron-rsl, e7d63a37603bcf96",
+        "iron-kv, c385d1dfd6adf2c5",
+        "raft-service, 1447248e3a23c9d8"
+    })
+    void builtInServiceIsDeclaredCompatibleWithItsReleasedCode(
+            String service, String releasedDigest) {
+        var code = codeOf(service);
+        assertEquals(
+                code.codeDigest(),
+                code.compatibleCodeDigests().get(releasedDigest),
+                ("The code of %s has changed. If it behaves as before, set current = \"%s\" in its"
+                     + " @CompatibleCode, and add the old value to earlier if it was released.")
+                        .formatted(service, code.codeDigest()));
+    }
+
+    @ParameterizedTest
+    @FieldSource("SERVICES")
+    void releasedJournalsAreReplayed(String service) throws Exception {
+        ServerRecoveryTest.extractArchive(ARCHIVE, folder);
+        assertStoredResponses(service, folder.resolve(service + "/cluster.conf"), "expected.tsv");
+    }
+
+    @ParameterizedTest
+    @FieldSource("SERVICES")
+    void releasedBackupIsRestored(String service) throws Exception {
+        ServerRecoveryTest.extractArchive(ARCHIVE, folder);
+        var serviceFolder = folder.resolve(service);
+        Files.move(serviceFolder.resolve("data"), serviceFolder.resolve("lost-data"));
+        var configFile = serviceFolder.resolve("cluster.conf");
+        var backupFile = serviceFolder.resolve("cluster.backup");
+        assertTrue(
+                ClusterCommands.run(
+                        codeOf(service),
+                        List.of(
+                                "restore",
+                                backupFile.toString(),
+                                "--config",
+                                configFile.toString()),
+                        new PrintStream(OutputStream.nullOutputStream())));
+        assertStoredResponses(service, configFile, "backup-expected.tsv");
+    }
+
+    /// Checks the responses after the upgrade, and again after a crash of the new code.
+    private static void assertStoredResponses(String service, Path configFile, String tableName)
+            throws Exception {
+        var code = codeOf(service);
+        var config = ClusterConfiguration.read(configFile, code);
+        try (var cluster =
+                new SteppedCluster(config.data().orElseThrow(), code, config.servers().size())) {
+            for (int start = 0; start < 2; start++) {
+                cluster.start(code, config.parameters());
+                for (var line : Files.readAllLines(configFile.resolveSibling(tableName))) {
+                    var columns = line.split("\t", 2);
+                    assertEquals(columns[1], cluster.ask(columns[0]));
+                }
+                assertFalse(cluster.reports().contains("is rejected"), cluster.reports());
+                cluster.kill();
+            }
+        }
+    }
+}
