@@ -56,6 +56,9 @@ class JavaIdiomsTest {
         assertConforms(model, Map.of());
         var project = Generator.generate(model);
         assertTrue(project.server().isPresent(), "no server was generated");
+        project.sources()
+                .forEach((path, source) ->
+                        assertFalse(source.contains("dev.ironwright.protocols"), path));
         var tests =
                 project.files().stream()
                         .filter(file -> file.path().startsWith("src/test/java/"))
@@ -92,6 +95,16 @@ class JavaIdiomsTest {
                 "var stale = snapshot().withFirst(1);",
                 "var looped = snapshot();",
                 "var lazy = snapshot().withThird(1);");
+    }
+
+    @Test
+    void variableOfTypeCopyableIsRejectedWithItsLine() {
+        var model =
+                text("local-copies")
+                        .replace(
+                                "var looped = self;",
+                                "Copyable<Host> copyable = self; var looped = self;");
+        assertRejected(model, "Locals.java:70: generated code cannot use Copyable");
     }
 
     @Test

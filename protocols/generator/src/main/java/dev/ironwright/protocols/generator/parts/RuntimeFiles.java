@@ -30,7 +30,10 @@ final class RuntimeFiles {
                 .forEach(symbol -> SupportTypes.replacing(symbol).ifPresent(names::add));
         var hasClashes = names.stream().anyMatch(name -> !types.runtime(name).equals(name));
         for (var name : names) {
-            var text = readSource(name);
+            // An example in a doc comment may import the class.
+            var text =
+                    readSource(name)
+                            .replace("dev.ironwright.protocols.", layout.runtimePackage() + ".");
             if (hasClashes) {
                 text =
                         SIMPLE_NAME
