@@ -20,10 +20,10 @@ import java.util.List;
 /// `-Dtests.models=PATH` adds folders, in which every Java file and every subfolder is a model.
 final class ModelCorpus {
     static final Path ROOT = Path.of(System.getProperty("tests.root", "../.."));
+    static final Path PORTS = ROOT.resolve("launcher/system-tests/src/test/resources/ports");
+    static final Path SHORT_PORTS = PORTS.resolveSibling("short-ports");
 
     private static final Path SOLUTIONS = ROOT.resolve("launcher/src/test/resources/course");
-    private static final Path PORTS =
-            ROOT.resolve("launcher/system-tests/src/test/resources/ports");
     private static final int RANDOM_SOURCES = 5;
 
     /// Writes a model's files, if it needs any, and returns the model's command-line argument.
@@ -57,6 +57,7 @@ final class ModelCorpus {
             }
         }
         addModels("port", PORTS, entries);
+        addModels("short port", SHORT_PORTS, entries);
         for (int i = 0; i < RANDOM_SOURCES; i++) {
             long seed = Seeds.of(6L * i);
             entries.add(new Entry("random " + seed, folder -> writeRandomSource(folder, seed)));
