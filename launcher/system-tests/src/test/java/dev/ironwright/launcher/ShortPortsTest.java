@@ -3,7 +3,6 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +20,8 @@ class ShortPortsTest {
     void rewrittenPortsHaveAFifthFewerCodeLines() throws IOException {
         long originalLines = countCodeLines(ModelCorpus.PORTS);
         long rewrittenLines = countCodeLines(ModelCorpus.SHORT_PORTS);
-        assertTrue(5 * rewrittenLines <= 4 * originalLines, rewrittenLines + " of " + originalLines);
+        assertTrue(
+                5 * rewrittenLines <= 4 * originalLines, rewrittenLines + " of " + originalLines);
     }
 
     @Tag("integration")
