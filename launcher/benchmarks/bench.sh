@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Compares Ironwright's end-to-end run time with SPIN and with the machine's random memory read rate.
+# Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
 #     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--spark] [--caches …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
-# --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, two workers, where there is a model for it
+# --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
 # --write       puts the table into docs/benchmarks.md
 # --large       instead: throughput and memory of the large IronRSL and IronKV models, SECONDS each
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
@@ -25,7 +25,7 @@ while [ $# -gt 0 ]; do
   --only) only=$2 && shift ;;
   --repeat) repeat=$2 && shift ;;
   --peers) shift ;; # was needed for SPIN
-  --tlc) tlc=$2 && shift ;;
+  --tlc) tlc=$(cd "$(dirname "$2")" && pwd)/$(basename "$2") && shift ;;
   --growth) growth=$2 && shift ;;
   --write) write=yes ;;
   --allocation) allocation=yes ;;
@@ -175,16 +175,16 @@ if [ -n "$allocation" ]; then
     org.openjdk.jmh.Main HotLoop -prof gc -f 1 -wi 3 -i 5 -w 1 -r 1
 fi
 
-# name|arguments|distinct|generated|model for SPIN, with its parameters
-workloads='two-phase-commit 7|two-phase-commit --set resourceManagers=7 --property Consistent|296448|2744706|two-phase-commit
-two-phase-commit 8|two-phase-commit --set resourceManagers=8 --property Consistent|1745408|18507778|two-phase-commit -DN=8
-two-phase-commit 9|two-phase-commit --set resourceManagers=9 --property Consistent|10340352|123558402|two-phase-commit -DN=9
-paxos-votes 2,2|paxos-votes --set acceptors=3 --set values=2 --set maxBallot=2|185369||paxos-votes
-paxos-votes 2,3|paxos-votes --set acceptors=3 --set values=2 --set maxBallot=3|8220065||paxos-votes -DBALLOTS=4
-lock-ring 3,9,2,2|lock-ring --set hosts=3 --set epochs=9 --set locks=2 --set reach=2|1042441|2082841|lock-ring -DEPOCHS=9 -DLOCKS=2 -DREACH=2
-lock-ring 3,6,5,1|lock-ring --set hosts=3 --set epochs=6 --set locks=5 --set reach=1|161051|732051|lock-ring -DEPOCHS=6 -DLOCKS=5 -DREACH=1
-lamport-mutex 3,8|lamport-mutex --set lastTime=8|2763329|9516436|lamport-mutex -DLAST=8
-ring-buffer 3,3,5,120|ring-buffer --set writers=3 --set readers=3 --set size=5 --set numbers=120|1183967|5450671|ring-buffer -DWRITERS=3 -DREADERS=3 -DSIZE=5 -DNUMBERS=120
+# name|arguments|distinct|generated|model for SPIN, with its parameters|module for TLC, with its constants
+workloads='two-phase-commit 7|two-phase-commit --set resourceManagers=7 --property Consistent|296448|2744706|two-phase-commit|TwoPhaseCommit N=7
+two-phase-commit 8|two-phase-commit --set resourceManagers=8 --property Consistent|1745408|18507778|two-phase-commit -DN=8|TwoPhaseCommit N=8
+two-phase-commit 9|two-phase-commit --set resourceManagers=9 --property Consistent|10340352|123558402|two-phase-commit -DN=9|TwoPhaseCommit N=9
+paxos-votes 2,2|paxos-votes --set acceptors=3 --set values=2 --set maxBallot=2|185369||paxos-votes|PaxosVotes MaxBallot=2
+paxos-votes 2,3|paxos-votes --set acceptors=3 --set values=2 --set maxBallot=3|8220065||paxos-votes -DBALLOTS=4|PaxosVotes MaxBallot=3
+lock-ring 3,9,2,2|lock-ring --set hosts=3 --set epochs=9 --set locks=2 --set reach=2|1042441|2082841|lock-ring -DEPOCHS=9 -DLOCKS=2 -DREACH=2|LockRing Epochs=9 Locks=2 Reach=2
+lock-ring 3,6,5,1|lock-ring --set hosts=3 --set epochs=6 --set locks=5 --set reach=1|161051|732051|lock-ring -DEPOCHS=6 -DLOCKS=5 -DREACH=1|LockRing Epochs=6 Locks=5 Reach=1
+lamport-mutex 3,8|lamport-mutex --set lastTime=8|2763329|9516436|lamport-mutex -DLAST=8|LamportMutex LastTime=8
+ring-buffer 3,3,5,120|ring-buffer --set writers=3 --set readers=3 --set size=5 --set numbers=120|1183967|5450671|ring-buffer -DWRITERS=3 -DREADERS=3 -DSIZE=5 -DNUMBERS=120|RingBuffer Writers=3 Readers=3 Size=5 Numbers=120
 raft|raft|2180849|16637992|
 viewstamped-replication|viewstamped-replication|2192025|15500053|'
 
@@ -217,10 +217,11 @@ ours() { # workers, file, distinct, generated, arguments
   cost >>"$into"
 }
 
-compile_spin() { # model, parameters
+compile_spin() { # model, parameters; prints the seconds that generating and compiling took
   mkdir -p "$work/spin"
-  (cd "$work/spin" && spin -a "${@:2}" "$here/spin/$1.pml" >/dev/null &&
-    gcc -O2 -w -DSAFETY -DNOREDUCE -DNOFAIR -DNOCLAIM -DMEMLIM=20000 -o pan pan.c)
+  (cd "$work/spin" && /usr/bin/time -o "$work/cost" -f '%e %U %S %M' sh -c 'spin -a "$@" >/dev/null &&
+    gcc -O2 -w -DSAFETY -DNOREDUCE -DNOFAIR -DNOCLAIM -DMEMLIM=20000 -o pan pan.c' spin "${@:2}" "$here/spin/$1.pml") &&
+    cost | cut -d' ' -f1
 }
 
 spin_takes() { # file, distinct
@@ -234,15 +235,19 @@ spin_takes() { # file, distinct
   cost >>"$1"
 }
 
-tlc() { # resource managers, file
-  printf 'CONSTANT N = %d\nINIT Init\nNEXT Next\nINVARIANT Consistent\nCHECK_DEADLOCK FALSE\n' "$1" >"$work/tlc.cfg"
-  cp "$here/tlc/TwoPhaseCommit.tla" "$work"
-  (cd "$work" && /usr/bin/time -o cost -f '%e %U %S %M' "$JAVA_HOME/bin/java" -XX:+UseParallelGC -cp "$tlc" tlc2.TLC \
-    -workers 2 -metadir states -config tlc.cfg TwoPhaseCommit.tla) >"$work/out" || {
+tlc_takes() { # distinct, module, constants; prints the seconds
+  printf 'CONSTANTS %s\nINIT Init\nNEXT Next\nINVARIANT Safe\nCHECK_DEADLOCK FALSE\n' "${*:3}" >"$work/tlc.cfg"
+  cp "$here/tlc/$2.tla" "$work"
+  mkdir -p "$work/.tlaplus"
+  echo NO_STATISTICS >"$work/.tlaplus/esc.txt"
+  (cd "$work" && /usr/bin/time -o cost -f '%e %U %S %M' "$JAVA_HOME/bin/java" -XX:+UseParallelGC -Duser.home="$work" -cp "$tlc" \
+    tlc2.TLC -workers 2 -checkpoint 0 -metadir states -config tlc.cfg "$2.tla") >"$work/out" 2>&1 </dev/null || true
+  grep -q 'No error has been found' "$work/out" && grep -q "generated, $1 distinct states found, 0 states left" "$work/out" || {
     cat "$work/out" >&2
+    say "TLC did not report $1 distinct states without an error."
     exit 1
   }
-  cost >>"$2"
+  cost | cut -d' ' -f1
 }
 
 reads() { # words, threads
@@ -289,15 +294,13 @@ if command -v spin >/dev/null && command -v gcc >/dev/null; then with_spin=yes; 
   say "Skipping SPIN. Install spin and gcc to include it."
 fi
 
-# Each table has only the workloads that its peer can run.
-with_peer=$work/spin.md alone=$work/alone.md with_tlc=$work/tlc.md
+# The first table compares the checkers, and the second has Ironwright's details.
+peers=$work/peers.md details=$work/details.md
 header() { echo "| $1 |" && echo "| $1 |" | sed 's/[^|]\{1,\}/---/g'; }
-columns='workload | distinct | 1 worker | 2 workers | 1 / 2 workers | distinct/s, 2 workers | CPU, 1 worker | peak, 1 worker | of random reads'
-header "$columns | SPIN | SPIN / 1 worker | SPIN / 2 workers | peak, SPIN" >"$with_peer"
-header "$columns" >"$alone"
-header 'workload | TLC, 2 workers | TLC / 2 workers' >"$with_tlc"
+header 'workload | distinct | Ironwright | TLC | TLC / Ironwright | SPIN | SPIN / Ironwright | SPIN with compiling | with compiling / Ironwright' >"$peers"
+header 'workload | 1 worker | 1 / 2 workers | distinct/s, 2 workers | CPU, 1 worker | peak, 1 worker | peak, SPIN | of random reads' >"$details"
 
-while IFS='|' read -r name arguments distinct generated model; do
+while IFS='|' read -r name arguments distinct generated model module; do
   case $name in *"$only"*) ;; *) continue ;; esac
   say "$name …"
   rm -f "$work"/[1234]
@@ -305,7 +308,7 @@ while IFS='|' read -r name arguments distinct generated model; do
   while [ $((words * 3 / 4)) -lt "$distinct" ]; do words=$((words * 2)); done
   [ -n "$with_spin" ] || model=''
   # shellcheck disable=SC2086 # the model and its parameters, and the arguments, are words
-  [ -z "$model" ] || compile_spin $model
+  [ -z "$model" ] || compiling=$(compile_spin $model)
   for _ in $(seq "$repeat"); do
     # shellcheck disable=SC2086
     ours 1 "$work/1" "$distinct" "$generated" $arguments
@@ -314,40 +317,35 @@ while IFS='|' read -r name arguments distinct generated model; do
     [ -z "$model" ] || spin_takes "$work/3" "$distinct"
     # shellcheck disable=SC2086
     ours 2 "$work/2" "$distinct" "$generated" $arguments
-    reads "$words" 1 >>"$work/reads.$words"
   done
+  [ -f "$work/reads.$words" ] || reads "$words" 1 >"$work/reads.$words"
   read -r one busy mib < <(medians "$work/1")
   read -r two _ < <(medians "$work/2")
   read -r inside _ < <(medians "$work/4")
-  read -r rate _ < <(medians "$work/reads.$words")
-  beside='' table=$alone
+  read -r rate _ <"$work/reads.$words"
+  tlc_cells=' | |' spin_cells=' | | | |' peak=''
+  if [ -n "$tlc" ] && [ -n "$module" ]; then
+    # shellcheck disable=SC2086
+    seconds=$(tlc_takes "$distinct" $module)
+    tlc_cells=" $seconds s | $(ratio "$seconds" "$two") |"
+  fi
   if [ -n "$model" ]; then
     read -r seconds _ peak < <(medians "$work/3")
-    beside=" $seconds s | $(ratio "$seconds" "$one") | $(ratio "$seconds" "$two") | $peak MiB |" table=$with_peer
+    total=$(awk -v a="$seconds" -v b="$compiling" 'BEGIN {printf "%.2f", a + b}')
+    spin_cells=" $seconds s | $(ratio "$seconds" "$two") | $total s | $(ratio "$total" "$two") |"
   fi
-  case $tlc:$name in
-  :*) ;;
-  *:'two-phase-commit '[78])
-    rm -f "$work/5"
-    tlc "${name##* }" "$work/5"
-    read -r slow _ <"$work/5"
-    echo "| $name | $slow s | $(ratio "$slow" "$two") |" >>"$with_tlc"
-    ;;
-  esac
   reads=$(awk -v g="$made" -v i="$inside" -v r="$rate" 'BEGIN {printf "%.0f %%", 100 * g / i / r}')
   speed=$(awk -v d="$distinct" -v t="$two" 'BEGIN {printf "%.2f M", d / t / 1e6}')
-  echo "| $name | $distinct | $one s | $two s | $(ratio "$one" "$two") | $speed | $busy s | $mib MiB | $reads |$beside" \
-    >>"$table"
+  echo "| $name | $distinct | $two s |$tlc_cells$spin_cells" >>"$peers"
+  echo "| $name | $one s | $(ratio "$one" "$two") | $speed | $busy s | $mib MiB | ${peak:+$peak MiB} | $reads |" >>"$details"
 done <<<"$workloads"
 
 {
-  for table in "$with_peer" "$alone" "$with_tlc"; do
-    [ "$(wc -l <"$table")" -le 2 ] || { cat "$table" && echo; }
-  done
-  echo "Medians of $repeat alternating runs${tlc:+ (TLC: one run)}, including JVM start-up."
-  echo
+  cat "$peers" && echo
+  cat "$details" && echo
+  echo "Medians of $repeat alternating runs, including JVM start-up; ${tlc:+TLC and }SPIN's compilation ran once."
   [ "$repeat" = 3 ] && times='' || times=" --repeat $repeat"
-  echo "Measured with \`./ironwright bench${only:+ --only \"$only\"}$times\`"
+  echo "Measured with \`./ironwright bench${only:+ --only \"$only\"}$times${tlc:+ --tlc tla2tools.jar}\`"
   machine
 } >"$work/report"
 cat "$work/report"

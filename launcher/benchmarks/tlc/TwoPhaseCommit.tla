@@ -36,5 +36,5 @@ Next == \/ Commit \/ Abort
         \/ \E r \in RM : \/ HearPrepared(r) \/ Prepare(r) \/ AbortAlone(r)
                          \/ HearCommit(r) \/ HearAbort(r)
 
-Consistent == \A a, b \in RM : ~(rm[a] = "committed" /\ rm[b] = "aborted")
+Safe == \A a, b \in RM : ~(rm[a] = "committed" /\ rm[b] = "aborted")
 =============================================================================
