@@ -3,6 +3,7 @@ package dev.ironwright.explorer;
 import dev.ironwright.protocols.model.Cell;
 import dev.ironwright.protocols.model.Instance;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -114,6 +115,22 @@ public record Report(
     /// Returns a copy with the given verdict.
     public Report withVerdict(Verdict newVerdict) {
         return new Report(instance, plan, newVerdict, census, reached, manner);
+    }
+
+    /// Returns a copy whose elapsed time includes later work, such as checking liveness.
+    public Report withAddedTime(Duration addedTime) {
+        var newCensus =
+                new Census(
+                        census.distinct(),
+                        census.generated(),
+                        census.depth(),
+                        census.queued(),
+                        census.cells(),
+                        census.elapsed().plus(addedTime),
+                        census.identity(),
+                        census.footprint(),
+                        census.symbolic());
+        return new Report(instance, plan, verdict, newCensus, reached, manner);
     }
 
     /// Returns a copy with the given remarks.

@@ -9,9 +9,12 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.cluster.Cluster;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
+import dev.ironwright.explorer.search.StateObserver;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.protocols.model.Instance;
+
+import java.util.function.BiFunction;
 
 /// The entry point of the model checker: explores the reachable states of a protocol and checks
 /// its claims (invariants, refinements and reachability goals).
@@ -35,7 +38,22 @@ public final class Checker {
     @CheckReturnValue
     public static Report check(
             Instance instance, Plan searchPlan, Control control, Progress.Listener listener) {
-        return new SymmetryStrategy(instance, searchPlan, control, listener).check();
+        return checkObserved(instance, searchPlan, control, listener, (_, _) -> StateObserver.NONE);
+    }
+
+    /// Runs [#check], and reports the states that it finds to an observer.
+    ///
+    /// @param observerFactory returns the observer for each of the check's searches, given that
+    ///   search's tables and plan
+    @CheckReturnValue
+    public static Report checkObserved(
+            Instance instance,
+            Plan searchPlan,
+            Control control,
+            Progress.Listener listener,
+            BiFunction<Tables, Plan, StateObserver> observerFactory) {
+        return new SymmetryStrategy(instance, searchPlan, control, listener, observerFactory)
+                .check();
     }
 
     /// Explores all states reachable from the end of `prefixTrace`. Every reported trace has that

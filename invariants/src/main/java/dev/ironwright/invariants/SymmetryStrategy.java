@@ -12,6 +12,8 @@ import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
+import dev.ironwright.explorer.search.SearchContext;
+import dev.ironwright.explorer.search.StateObserver;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.invariants.estimate.UnboundedFieldDetector;
@@ -20,6 +22,7 @@ import dev.ironwright.protocols.model.Mistake;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /// Decides whether a check uses symmetry reduction. With `--symmetry auto`, it runs up to three
 /// independent searches:
@@ -35,14 +38,20 @@ final class SymmetryStrategy {
     private final Plan requestedPlan;
     private final Control control;
     private final Progress.Listener listener;
+    private final BiFunction<Tables, Plan, StateObserver> observerFactory;
     private final long startNanos = System.nanoTime();
 
     SymmetryStrategy(
-            Instance instance, Plan requestedPlan, Control control, Progress.Listener listener) {
+            Instance instance,
+            Plan requestedPlan,
+            Control control,
+            Progress.Listener listener,
+            BiFunction<Tables, Plan, StateObserver> observerFactory) {
         this.instance = instance;
         this.requestedPlan = requestedPlan;
         this.control = control;
         this.listener = listener;
+        this.observerFactory = observerFactory;
     }
 
     Report check() {
@@ -216,7 +225,13 @@ final class SymmetryStrategy {
     private Report searchOnce(Plan timedPlan) {
         var tables = new Tables(instance, requestedPlan.optimizations());
         return Explorer.explore(
-                tables, new ClaimMonitor(tables), timedPlan, control, this::forwardProgress);
+                new SearchContext(
+                        tables,
+                        new ClaimMonitor(tables),
+                        timedPlan,
+                        control,
+                        this::forwardProgress,
+                        observerFactory.apply(tables, timedPlan)));
     }
 
     /// Forwards a progress event to the listener. End-of-search events are dropped, because

@@ -12,16 +12,29 @@ import dev.ironwright.explorer.tables.Tables;
 /// @param plan the search options
 /// @param control pauses or stops the search
 /// @param listener receives progress events
+/// @param stateObserver receives the states of an unreduced breadth-first search
 public record SearchContext(
         Tables transitionTables,
         Monitor claimMonitor,
         Plan plan,
         Control control,
-        Progress.Listener listener) {
+        Progress.Listener listener,
+        StateObserver stateObserver) {
+
+    /// Creates a context without an observer.
+    public SearchContext(
+            Tables transitionTables,
+            Monitor claimMonitor,
+            Plan plan,
+            Control control,
+            Progress.Listener listener) {
+        this(transitionTables, claimMonitor, plan, control, listener, StateObserver.NONE);
+    }
 
     /// Returns the context for another search of the same model.
     public SearchContext withPlan(Plan newPlan) {
-        return new SearchContext(transitionTables, claimMonitor, newPlan, control, listener);
+        return new SearchContext(
+                transitionTables, claimMonitor, newPlan, control, listener, stateObserver);
     }
 
     /// Returns an empty collector for the findings of a search.

@@ -44,8 +44,8 @@ public class SearchWorker {
     private final PacketBits packetBitsets;
     private final EnabledTransitions enabledTransitions = new EnabledTransitions();
     private CachedSuccessorFinder cachedSuccessorFinder;
-    private SuccessorFinder successorFinder;
-    private Monitor claimMonitor;
+    SuccessorFinder successorFinder;
+    Monitor claimMonitor;
     private @Nullable StepClaimChecker stepClaimChecker;
     final int[][] parentStates;
     protected final long[] parentStateNumbers;

@@ -12,6 +12,7 @@ import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.AssumedBound;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
@@ -45,7 +46,8 @@ final class BoundTruncations {
     private final OptionalInt lastTick;
     private final List<Event> tickEventsPastBound;
     private final Set<String> reachedBoundNames = ConcurrentHashMap.newKeySet();
-    private final Set<Long> excludedFingerprints = ConcurrentHashMap.newKeySet();
+    private final FingerprintIndexTable excludedFingerprints = new FingerprintIndexTable();
+    private final boolean assumesAllStateConstraints;
     private final Map<LocalCell.Key, List<Event>> removedStepsByInput = new ConcurrentHashMap<>();
 
     BoundTruncations(Tables transitionTables) {
@@ -60,6 +62,10 @@ final class BoundTruncations {
                                 .toList());
         unassumedStepConstraints =
                 stepConstraints.stream().filter(it -> !isAssumedBound(it.record())).toList();
+        assumesAllStateConstraints =
+                modelInstance.model().claims().stream()
+                        .filter(claim -> claim.is(Constraint.class))
+                        .allMatch(constraint -> isAssumedBound(constraint.record()));
         var clockSettings = modelInstance.setup().faults().clocks();
         lastTick =
                 clockSettings.isEmpty()
@@ -93,6 +99,10 @@ final class BoundTruncations {
 
     /// Records a state that violates a constraint.
     void recordPrunedState(long fingerprint, Arrival state, Monitor monitor) {
+        if (assumesAllStateConstraints) {
+            exclude(fingerprint);
+            return;
+        }
         var violatedConstraints =
                 monitor.constraints().stream()
                         .filter(constraint -> monitor.breaks(constraint, state))
@@ -100,15 +110,25 @@ final class BoundTruncations {
                         .toList();
         if (violatedConstraints.stream()
                 .anyMatch(constraint -> isAssumedBound(constraint.record()))) {
-            excludedFingerprints.add(fingerprint);
+            exclude(fingerprint);
         } else {
             violatedConstraints.forEach(constraint -> reachedBoundNames.add(constraint.name()));
         }
     }
 
-    /// True if an assumed constraint excludes the state.
+    private synchronized void exclude(long fingerprint) {
+        if (!isExcludedByAssumption(fingerprint)) {
+            excludedFingerprints.add(fingerprint);
+        }
+    }
+
+    synchronized int excludedStateCount() {
+        return excludedFingerprints.size();
+    }
+
+    /// True if an assumed constraint excludes the state. Call this after the exploration.
     boolean isExcludedByAssumption(long fingerprint) {
-        return excludedFingerprints.contains(fingerprint);
+        return excludedFingerprints.indexOf(fingerprint) != FingerprintIndexTable.ABSENT_INDEX;
     }
 
     /// True if there is a step constraint or a last tick that is not assumed.

@@ -37,6 +37,7 @@ final class LassoSearch {
                         .findFairComponents(regionStates, violationPattern.acceptingStates());
         for (int stateIndex : regionStates) {
             if (fairComponentByState[stateIndex] != 0) {
+                stateGraph.requirePaths();
                 var cycle =
                         new FairCycleBuilder(
                                         successorBuffer,

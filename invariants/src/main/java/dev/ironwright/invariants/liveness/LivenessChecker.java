@@ -25,8 +25,9 @@ import java.util.Optional;
 /// Checks both the safety and the liveness claims of a protocol.
 ///
 /// Safety is checked first. If that search completes without a violation, or the plan continues
-/// past violations, the unreduced state graph is built and searched for fair cycles. After a
-/// symbolic search, liveness claims stay undecided, and the verdict is inconclusive.
+/// past violations, the unreduced state graph is searched for fair cycles. The graph comes from
+/// the safety search where possible, and from a second exploration otherwise. After a symbolic
+/// search, liveness claims stay undecided, and the verdict is inconclusive.
 public final class LivenessChecker {
 
     private LivenessChecker() {}
@@ -40,11 +41,24 @@ public final class LivenessChecker {
             Plan searchPlan,
             Control searchControl,
             Progress.Listener listener) {
+        if (temporalClaims(modelInstance).isEmpty()) {
+            var report = Checker.check(modelInstance, searchPlan, searchControl, listener);
+            return LivenessReport.withoutLiveness(report, Optional.empty(), searchControl);
+        }
+        var limits = new LivenessLimits(searchPlan, searchControl);
+        var recorder = new SearchRecorder(limits);
+        var report =
+                Checker.checkObserved(
+                        modelInstance,
+                        searchPlan,
+                        searchControl,
+                        listener,
+                        recorder::observeSearch);
         var stopwatch = Stopwatch.createStarted();
-        var report = Checker.check(modelInstance, searchPlan, searchControl, listener);
+        var recordedGraph = recorder.takeGraph(report);
         boolean canDecideLiveness =
                 report.verdict() instanceof Verdict.Holds || continuesPastViolations(report);
-        if (!canDecideLiveness || temporalClaims(modelInstance).isEmpty()) {
+        if (!canDecideLiveness) {
             return LivenessReport.withoutLiveness(report, Optional.empty(), searchControl);
         }
         if (searchPlan.order() == Order.SYMBOLIC) {
@@ -53,10 +67,11 @@ public final class LivenessChecker {
                     report.withVerdict(verdict), Optional.empty(), searchControl);
         }
         try {
-            return checkLiveness(
-                    report,
-                    new LivenessLimits(
-                            searchPlan.withTimeSpent(stopwatch.elapsed()), searchControl));
+            var result =
+                    recordedGraph
+                            .flatMap(graph -> checkWithoutPaths(report, graph))
+                            .orElseGet(() -> checkLiveness(report, exploreGraph(report, limits)));
+            return result.withReport(result.report().withAddedTime(stopwatch.elapsed()));
         } catch (MistakeException e) {
             var failedVerdict = new Verdict.Failed(e.mistake(), Optional.empty());
             return new LivenessReport(report.withVerdict(failedVerdict), List.of(), List.of());
@@ -75,11 +90,22 @@ public final class LivenessChecker {
                 .toList();
     }
 
-    private static LivenessReport checkLiveness(Report report, LivenessLimits limits) {
+    /// Returns the result, or empty if it needs a trace, which a recorded graph cannot provide.
+    private static Optional<LivenessReport> checkWithoutPaths(Report report, StateGraph graph) {
+        try {
+            return Optional.of(checkLiveness(report, graph));
+        } catch (StateGraph.MissingPathsException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static StateGraph exploreGraph(Report report, LivenessLimits limits) {
+        var tables = new Tables(report.instance(), report.plan().optimizations());
+        return new StateGraph(tables, Monitors.of(tables), limits).explore();
+    }
+
+    private static LivenessReport checkLiveness(Report report, StateGraph stateGraph) {
         var modelInstance = report.instance();
-        var transitionTables = new Tables(modelInstance, report.plan().optimizations());
-        var stateGraph =
-                new StateGraph(transitionTables, Monitors.of(transitionTables), limits).explore();
         var claimDecider = new LivenessClaimDecider(stateGraph, modelInstance.setup().fairness());
         var claimResults =
                 temporalClaims(modelInstance).stream()

@@ -114,12 +114,19 @@ final class LivenessClaimDecider {
                 i++) {
             var remainingFairness = new ArrayList<>(fairnessAssumptions);
             var omittedAssumption = remainingFairness.remove(i);
-            if (lassoDecider.decide(claimType, remainingFairness).verdict()
-                    instanceof LivenessVerdict.Holds) {
+            if (holdsUnder(claimType, remainingFairness)) {
                 unneededAssumptions.add(HelpfulSteps.describe(omittedAssumption));
             }
         }
         return unneededAssumptions;
+    }
+
+    private boolean holdsUnder(ClaimType claimType, List<Fairness> assumptions) {
+        try {
+            return lassoDecider.decide(claimType, assumptions).verdict() instanceof LivenessVerdict.Holds;
+        } catch (StateGraph.MissingPathsException _) {
+            return false; // There is a counterexample, whose trace is not needed.
+        }
     }
 
     /// Describes the fairness conditions whose steps are never enabled or never change the state.
@@ -141,17 +148,20 @@ final class LivenessClaimDecider {
         var fairnessConditions = new FairnessConditions(fairnessAssumptions);
         var stutteringConditions = new FairnessConditions(fairnessAssumptions);
         var successorBuffer = new SuccessorBuffer(stateGraph);
-        for (int stateIndex = 0; stateIndex < stateGraph.size(); stateIndex++) {
+        var ineffectiveIndices =
+                new ArrayList<>(IntStream.range(0, fairnessAssumptions.size()).boxed().toList());
+        for (int stateIndex = 0;
+                stateIndex < stateGraph.size() && !ineffectiveIndices.isEmpty();
+                stateIndex++) {
+            int knownConditionCount = fairnessConditions.size();
             int successorCount = successorBuffer.loadSuccessors(stateIndex);
             for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
                 var _ = fairnessConditions.conditionIdsOf(successorBuffer.event(successorIndex));
             }
+            if (fairnessConditions.size() > knownConditionCount) {
+                ineffectiveIndices.removeIf(fairnessConditions::hasConditionFor);
+            }
         }
-        var ineffectiveIndices =
-                IntStream.range(0, fairnessAssumptions.size())
-                        .filter(i -> !fairnessConditions.hasConditionFor(i))
-                        .boxed()
-                        .toList();
         for (int stateIndex = 0;
                 stateIndex < stateGraph.size() && !ineffectiveIndices.isEmpty();
                 stateIndex++) {

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 final class StateGraph {
 
     private static final int NO_STATE = -1;
+    private static final int UNKNOWN_STATE = Integer.MAX_VALUE;
 
     /// A worker expands one slice at a time. New states are numbered after each worker has
     /// had several slices.
@@ -41,6 +42,7 @@ final class StateGraph {
     private int[] depthByState = new int[1 << 10];
     private final BoundTruncations truncations;
     private BitSet clockDependentStates = new BitSet();
+    private boolean hasPaths = true;
     private Optional<Limit> reachedLimit = Optional.empty();
 
     /// @param constraintMonitor evaluates the state constraints
@@ -61,7 +63,8 @@ final class StateGraph {
         }
     }
 
-    private StateGraph addAllStates() {
+    /// Adds the initial states that satisfy the constraints.
+    void addInitialStates() {
         for (var state : transitionTables.initial()) {
             long fingerprint = transitionTables.fingerprint(state);
             if (!constraintMonitor.admits(Arrival.at(state))) {
@@ -71,6 +74,21 @@ final class StateGraph {
                 addState(fingerprint, state, NO_STATE);
             }
         }
+    }
+
+    /// Adds a state that is not initial and whose predecessor is unknown. Returns false if the
+    /// graph already has it.
+    boolean addWithoutPath(long fingerprint, int[] state) {
+        if (indexOfFingerprint(fingerprint) != FingerprintIndexTable.ABSENT_INDEX) {
+            return false;
+        }
+        hasPaths = false;
+        addState(fingerprint, state, UNKNOWN_STATE);
+        return true;
+    }
+
+    private StateGraph addAllStates() {
+        addInitialStates();
         try (var threads = new WorkerPool(transitionTables, limits.searchPlan(), () -> {})) {
             for (int from = 0; from < size() && reachedLimit.isEmpty(); ) {
                 int to =
@@ -124,7 +142,12 @@ final class StateGraph {
             depthByState = Arrays.copyOf(depthByState, 2 * stateIndex);
         }
         parentIndices[stateIndex] = parentIndex;
-        depthByState[stateIndex] = parentIndex < 0 ? 0 : depthByState[parentIndex] + 1;
+        depthByState[stateIndex] =
+                switch (parentIndex) {
+                    case NO_STATE -> 0;
+                    case UNKNOWN_STATE -> 1;
+                    default -> depthByState[parentIndex] + 1;
+                };
         int slotCount = transitionTables.slots();
         if (stateChunks.isEmpty()
                 || !stateChunks.getLast().tryAddState(fingerprint, 0, state, slotCount)) {
@@ -188,8 +211,25 @@ final class StateGraph {
         return parentIndices[stateIndex];
     }
 
+    /// Thrown when a counterexample is needed from a graph that has no paths.
+    static final class MissingPathsException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private MissingPathsException() {
+            super(null, null, false, false);
+        }
+    }
+
+    /// @throws MissingPathsException if a state was added by [#addWithoutPath]
+    void requirePaths() {
+        if (!hasPaths) {
+            throw new MissingPathsException();
+        }
+    }
+
     /// Returns a shortest path from an initial state.
     List<Integer> pathTo(int stateIndex) {
+        requirePaths();
         var path = new ArrayList<Integer>();
         for (int currentIndex = stateIndex;
                 currentIndex >= 0;
@@ -199,7 +239,8 @@ final class StateGraph {
         return path;
     }
 
-    /// Returns the number of steps on a shortest path to a state.
+    /// Returns the number of steps on a shortest path to a state. Without paths, returns 1 for
+    /// every state that is not initial.
     int depth(int stateIndex) {
         return depthByState[stateIndex];
     }

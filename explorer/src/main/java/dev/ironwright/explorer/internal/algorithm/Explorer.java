@@ -33,15 +33,20 @@ public final class Explorer {
             Plan plan,
             Control control,
             Progress.Listener listener) {
+        return explore(new SearchContext(transitionTables, claimMonitor, plan, control, listener));
+    }
+
+    /// Explores the reachable states with the inputs of a context.
+    @CheckReturnValue
+    public static Report explore(SearchContext context) {
+        var plan = context.plan();
         // Monitors that observe single states, such as that of an estimate, need an explicit
         // search.
         boolean fallBackToExplicit =
-                plan.order() == Order.SYMBOLIC && !claimMonitor.supportsQueries();
+                plan.order() == Order.SYMBOLIC && !context.claimMonitor().supportsQueries();
         var effectivePlan = fallBackToExplicit ? plan.withOrder(Order.BREADTH_FIRST) : plan;
-        var context =
-                new SearchContext(transitionTables, claimMonitor, effectivePlan, control, listener);
-        var report = new PartialOrderStrategy(context).explore();
-        listener.on(new Progress.Ended(report));
+        var report = new PartialOrderStrategy(context.withPlan(effectivePlan)).explore();
+        context.listener().on(new Progress.Ended(report));
         return report;
     }
 

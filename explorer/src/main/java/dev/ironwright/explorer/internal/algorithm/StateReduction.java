@@ -9,10 +9,12 @@ import dev.ironwright.explorer.internal.trace.SymmetryPathBuilder;
 import dev.ironwright.explorer.partialorder.PartialOrderReducer;
 import dev.ironwright.explorer.search.ExactKeyWorker;
 import dev.ironwright.explorer.search.Monitor;
+import dev.ironwright.explorer.search.ObservedWorker;
 import dev.ironwright.explorer.search.PartialOrderWorker;
 import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchWorker;
+import dev.ironwright.explorer.search.StateObserver;
 import dev.ironwright.explorer.search.SymmetryWorker;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
@@ -43,7 +45,7 @@ interface StateReduction {
         }
         return exactStateTree
                 .<StateReduction>map(it -> new ExactComparison(it, transitionTables))
-                .orElse(new Unreduced(transitionTables));
+                .orElse(new Unreduced(transitionTables, context.stateObserver()));
     }
 
     SearchWorker newWorker(
@@ -100,7 +102,7 @@ interface StateReduction {
     }
 
     /// No reduction: every state is stored, and identified by its fingerprint.
-    record Unreduced(Tables transitionTables) implements StateReduction {
+    record Unreduced(Tables transitionTables, StateObserver observer) implements StateReduction {
         @Override
         public boolean needsInternedValues() {
             return false;
@@ -112,8 +114,20 @@ interface StateReduction {
                 VisitedSet visitedStates,
                 SearchFindings findings,
                 boolean checksDeadlock) {
-            return new SearchWorker(
-                    transitionTables, claimMonitor, visitedStates, findings, checksDeadlock);
+            return observer.isObserving()
+                    ? new ObservedWorker(
+                            observer,
+                            transitionTables,
+                            claimMonitor,
+                            visitedStates,
+                            findings,
+                            checksDeadlock)
+                    : new SearchWorker(
+                            transitionTables,
+                            claimMonitor,
+                            visitedStates,
+                            findings,
+                            checksDeadlock);
         }
 
         @Override
