@@ -102,7 +102,7 @@ public class Hermes implements Protocol<Hermes.Bounds> {
             var acks = world.acks.get(at.index());
             return oneOf(map(filter(only(world.sent, Ack.class),
                     m -> m.epoch == world.epoch && m.from != at.index() && !acks.contains(m.from) && m.stamp.equals(self.ownStamp)),
-                    m -> to(self).write(world.with(World::acks, replace(world.acks, at.index(), plus(acks, m.from)))))));
+                    m -> to(self).write(world.with(World::acks, replace(world.acks, at.index(), plus(acks, m.from))))));
         }
     }
 

@@ -45,6 +45,7 @@ class LanguageGuideTest {
                     Token,      hosts=3,  UNORDERED_DUPLICATING, violated, 6
                     Ballot,     voters=3, UNORDERED_DUPLICATING, holds,    41
                     Ballot,     voters=4, UNORDERED_DUPLICATING, holds,    99
+                    Backups,    backups=2, UNORDERED_DUPLICATING, holds,   91
                     Counting,   workers=2, UNORDERED_DUPLICATING, holds,   16
                     Shop,       stock=2,  UNORDERED,             holds,    15
                     LostUpdate, ,         UNORDERED_DUPLICATING, violated, 5

@@ -123,7 +123,8 @@ final class LivenessClaimDecider {
 
     private boolean holdsUnder(ClaimType claimType, List<Fairness> assumptions) {
         try {
-            return lassoDecider.decide(claimType, assumptions).verdict() instanceof LivenessVerdict.Holds;
+            return lassoDecider.decide(claimType, assumptions).verdict()
+                    instanceof LivenessVerdict.Holds;
         } catch (StateGraph.MissingPathsException _) {
             return false; // There is a counterexample, whose trace is not needed.
         }
