@@ -181,10 +181,14 @@ public final class SlotInterningPolicy {
                 slot.slotIndex < transitionTables.hosts()
                         ? STATES_PER_NEW_HOST_VALUE
                         : STATES_PER_NEW_SHARED_VALUE;
-        return slot.isUninterned
-                ? newValueCount * statesPerNewValue * HYSTERESIS_FACTOR >= newStateCount
-                : newValueCount * statesPerNewValue >= newStateCount
-                        && slot.interner.size() >= slot.minDistinctValues;
+        if (!slot.isUninterned) {
+            return newValueCount * statesPerNewValue >= newStateCount
+                    && slot.interner.size() >= slot.minDistinctValues;
+        }
+        // New values also become rare near the end of a search. The tables would then have to
+        // learn the recent ones for nothing, so the whole search must be below the threshold.
+        return newValueCount * statesPerNewValue * HYSTERESIS_FACTOR >= newStateCount
+                || slot.distinctValueCount() * statesPerNewValue >= stateCount;
     }
 
     /// Applies the pending choice. The workers must be paused.

@@ -19,10 +19,18 @@ import java.util.Objects;
 /// such a slot holds a temporary id that is valid until [#releaseTemporaryIds].
 public final class UninternedSlotValues implements SlotValues {
 
+    private static final int STORED_VALUE_CACHE_SIZE = 1 << 13;
+
     private final Tables transitionTables;
     private final SlotInterningPolicy interningPolicy;
     private final int[] uninternedSlots;
     private final FastValueHasher valueHasher;
+    private final FastValueHasher uncachedHasher;
+
+    /// A direct-mapped cache of the values that were stored in recent states, by their words.
+    private final @Nullable Object[] recentValues = new Object[STORED_VALUE_CACHE_SIZE];
+
+    private final long[] recentValueHashes = new long[STORED_VALUE_CACHE_SIZE];
 
     /// For each direct slot, the components of its value in the state that is being expanded.
     private final @Nullable RecordComponentCache[] currentComponentsBySlot;
@@ -52,6 +60,7 @@ public final class UninternedSlotValues implements SlotValues {
         this.interningPolicy = interningPolicy;
         this.uninternedSlots = uninternedSlots;
         valueHasher = new FastValueHasher(transitionTables.equivalence());
+        uncachedHasher = FastValueHasher.ignoringCachedHashes(transitionTables.equivalence());
         currentComponentsBySlot = new RecordComponentCache[transitionTables.ghostSlot() + 1];
         recentIdsBySlot = new RecentIdCache[currentComponentsBySlot.length];
         Arrays.setAll(recentIdsBySlot, _ -> new RecentIdCache());
@@ -75,6 +84,20 @@ public final class UninternedSlotValues implements SlotValues {
         return isDirect(slot)
                 ? valuesByTemporaryId[valueId]
                 : transitionTables.value(slot, valueId);
+    }
+
+    /// Returns the value of a direct slot for a new state. If a recent state has the same value,
+    /// returns that object, which saves memory and has already cached its order and hashes.
+    public Object valueToStore(int temporaryId) {
+        long valueHash = valueHashes[temporaryId];
+        int cacheIndex = (int) valueHash & STORED_VALUE_CACHE_SIZE - 1;
+        var value = recentValues[cacheIndex];
+        if (value == null || recentValueHashes[cacheIndex] != valueHash) {
+            value = valuesByTemporaryId[temporaryId];
+            recentValues[cacheIndex] = value;
+            recentValueHashes[cacheIndex] = valueHash;
+        }
+        return value;
     }
 
     /// Completes an unpacked state, whichever slots were direct when it was stored.
@@ -198,9 +221,17 @@ public final class UninternedSlotValues implements SlotValues {
     /// Returns true if the value in a slot still has the hash that it had when it was loaded.
     boolean isValueUnmodified(int slot, int valueId) {
         var interner = transitionTables.values(slot);
+        var value = value(slot, valueId);
+        long expectedHash = isDirect(slot) ? valueHashes[valueId] : interner.word(valueId);
+        try {
+            if (interner.wordOfHash(uncachedHasher.of(value)) == expectedHash) {
+                return true;
+            }
+        } catch (UnhashableValueException _) {
+            // The slower hash function below accepts more values.
+        }
         return isDirect(slot)
-                ? interner.wordOfHash(StableHash.of(valuesByTemporaryId[valueId]))
-                        == valueHashes[valueId]
+                ? interner.wordOfHash(StableHash.of(value)) == expectedHash
                 : interner.unchanged(valueId);
     }
 

@@ -29,14 +29,18 @@ public final class FastValueHasher {
 
     private static final int STRING_CACHE_SIZE = 64;
 
-    /// The class of most lists, which is tested before looking up a strategy.
+    /// The classes of most lists, which are tested before looking up a strategy.
     @SuppressWarnings("rawtypes")
     private static final Class<? extends List> IMMUTABLE_LIST_CLASS = List.of(1, 2, 3).getClass();
+
+    @SuppressWarnings("rawtypes")
+    private static final Class<? extends List> SHORT_LIST_CLASS = List.of(1).getClass();
 
     private static final long FALSE_HASH = StableHash.of(false);
     private static final long TRUE_HASH = StableHash.of(true);
 
     private final StateEquivalence equivalence;
+    private final boolean usesCachedHashes;
     private final IdentityHashMap<Class<?>, HashStrategy> strategiesByClass =
             new IdentityHashMap<>();
     private final @Nullable String[] cachedStrings = new String[STRING_CACHE_SIZE];
@@ -83,7 +87,17 @@ public final class FastValueHasher {
             boolean hasNoIterationOrder) {}
 
     public FastValueHasher(StateEquivalence equivalence) {
+        this(equivalence, true);
+    }
+
+    private FastValueHasher(StateEquivalence equivalence, boolean usesCachedHashes) {
         this.equivalence = equivalence;
+        this.usesCachedHashes = usesCachedHashes;
+    }
+
+    /// Returns a hasher that reads every element again, and so detects its modification.
+    public static FastValueHasher ignoringCachedHashes(StateEquivalence equivalence) {
+        return new FastValueHasher(equivalence, false);
     }
 
     /// Returns true if the value is plain.
@@ -180,6 +194,12 @@ public final class FastValueHasher {
         if (value == null) {
             return StableHash.NULL_HASH;
         }
+        if (value instanceof Optional<?> optional) {
+            return hashOptional(optional, field);
+        }
+        if (value.getClass() == SHORT_LIST_CLASS) {
+            return hashList(SHORT_LIST_CLASS.cast(value), field);
+        }
         return value.getClass() == IMMUTABLE_LIST_CLASS
                 ? hashList(IMMUTABLE_LIST_CLASS.cast(value), field)
                 : hashComposite(value, field, isNested);
@@ -232,7 +252,7 @@ public final class FastValueHasher {
 
     private long hashSet(Set<?> values, @Nullable Field field) {
         long hash = StableHash.EMPTY_SET_HASH;
-        if (values instanceof CompactSet<?> set) {
+        if (usesCachedHashes && values instanceof CompactSet<?> set) {
             hash += set.sumOfHashes(equivalence, field, it -> hashSetElement(it, field));
         } else if (!values.isEmpty()) {
             for (var value : StableSet.unordered(values)) {
@@ -244,7 +264,7 @@ public final class FastValueHasher {
 
     private long hashMap(Map<?, ?> values, @Nullable Field field) {
         long hash = StableHash.EMPTY_MAP_HASH;
-        if (values instanceof CompactMap<?, ?> map) {
+        if (usesCachedHashes && values instanceof CompactMap<?, ?> map) {
             hash += map.sumOfHashes(equivalence, field, (k, v) -> hashEntry(k, v, field));
         } else {
             for (var entry : StableMap.unordered(values).entrySet()) {

@@ -220,6 +220,9 @@ public final class StableHash {
         if (value == null) {
             return NULL_HASH;
         }
+        if (value instanceof Integer number) {
+            return RecordHasher.ofInt(number);
+        }
         if (value instanceof Record || value instanceof Enum<?>) {
             long overridingHash = hashOverrides.of(value);
             if (overridingHash != 0) {

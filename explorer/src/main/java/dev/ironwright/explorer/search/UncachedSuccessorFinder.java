@@ -123,8 +123,7 @@ final class UncachedSuccessorFinder implements SuccessorFinder {
             public long add(long fingerprint, long sleepSet, int[] state, int slotsInUse) {
                 System.arraycopy(state, 0, packedState, 0, slotsInUse);
                 for (int i = 0; i < uninternedSlots.length; i++) {
-                    attachedValues[i] =
-                            slotValues.value(uninternedSlots[i], state[uninternedSlots[i]]);
+                    attachedValues[i] = slotValues.valueToStore(state[uninternedSlots[i]]);
                     packedState[uninternedSlots[i]] = 0;
                 }
                 long stateNumber = writer.add(fingerprint, sleepSet, packedState, slotsInUse);

@@ -2,6 +2,7 @@ package dev.ironwright.explorer.ids;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,6 +138,16 @@ class FastValueHasherTest {
         assertTrue(hash.isHashable(set));
         assertFalse(hash.isHashable(Values.plus(set, new Hidden(1, 2))));
         assertTrue(hash.isHashable(set));
+    }
+
+    @Test
+    void hasherThatIgnoresCachedHashesDetectsAModifiedElement() {
+        var list = new ArrayList<>(List.of(1));
+        var map = Values.put(Map.of(0, List.<Integer>of()), 1, Collections.unmodifiableList(list));
+        long originalHash = hash.of(map);
+        list.add(2);
+        var hasher = FastValueHasher.ignoringCachedHashes(StateEquivalence.STRICT_EQUIVALENCE);
+        assertNotEquals(originalHash, hasher.of(map));
     }
 
     static Stream<Object> ambiguous() {
