@@ -12,6 +12,7 @@ import dev.ironwright.protocols.ReadHosts;
 import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.ActionType;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,7 +66,27 @@ record SubmissionRules(Set<String> requiredFileNames, Loaded handoutModel) {
                                                     restrictedType.getSimpleName(),
                                                     RESTRICTED_INTERFACES.get(restrictedType))));
         }
+        if (!allowedInterfaces.contains(HostSharedAction.class)
+                && sharedReceiversIn(handoutModel).isEmpty()) {
+            for (var type : sharedReceiversIn(submittedModel)) {
+                violations.add(
+                        "%s: %s has the shared variables as a component, which would access shared state; remove that component"
+                                .formatted(
+                                        submittedTypes.declaringFileName(type),
+                                        type.getSimpleName()));
+            }
+        }
         return violations.isEmpty() ? shadowingViolations(submittedTypes) : violations;
+    }
+
+    /// Returns the receiving actions in the students' files that use the shared variables.
+    private List<Class<?>> sharedReceiversIn(Loaded loadedModel) {
+        var studentTypes = new ModelTypes(loadedModel).typesDeclaredIn(requiredFileNames);
+        return loadedModel.model().actions().stream()
+                .filter(ActionType::hasSharedComponent)
+                .<Class<?>>map(ActionType::record)
+                .filter(studentTypes::contains)
+                .toList();
     }
 
     /// Returns a message for each course class whose bytecode changes when it is compiled with
