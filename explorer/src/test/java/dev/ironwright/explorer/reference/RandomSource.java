@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 
 import dev.ironwright.protocols.Network;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -67,10 +68,15 @@ public final class RandomSource {
                     Set<Put> | Set.copyOf(Lists.transform(all, Put::new)) | n.seen.stream().map(Put::weight).toList()
                     Map<Phase, Integer> | Map.copyOf(all.stream().collect(Collectors.toMap(i -> Phase.values()[i], i -> i, Math::max))) | n.seen.values()
                     ImmutableMap<Integer, Put> | Maps.toMap(new TreeSet<>(all), Put::new) | n.seen.keySet()
+                    Optional<Integer> | all.stream().max(Comparator.naturalOrder()) | n.seen.stream().toList()
+                    """);
+
+    private static final List<String> COLLECTIONS_FROM_VALUES_CLASS =
+            lines(
+                    """
                     Set<Integer> | union(Set.of(), all) | n.seen
                     Set<Put> | map(union(Set.<Integer>of(), all), Put::new) | map(n.seen, Put::weight)
                     Map<Integer, Put> | Values.mapOf(all, Put::new) | n.seen.keySet()
-                    Optional<Integer> | all.stream().max(Comparator.naturalOrder()) | n.seen.stream().toList()
                     """);
 
     private static final List<String> NODE_BODIES =
@@ -177,6 +183,7 @@ public final class RandomSource {
     private final SplittableRandom random;
     private final RandomExpressions expressions;
     private final Set<Idiom> idioms;
+    private final List<String> collections = new ArrayList<>(COLLECTIONS);
     private final boolean hasBacklog;
     private boolean usesWith;
     private final StringBuilder text = new StringBuilder(DECLARATIONS);
@@ -186,6 +193,10 @@ public final class RandomSource {
         this.idioms = idioms;
         expressions = new RandomExpressions(random, idioms.isEmpty() ? 2 : 1);
         hasBacklog = idioms.stream().anyMatch(Idiom::observesOrder);
+        if (!idioms.isEmpty()) {
+            collections.addAll(COLLECTIONS_FROM_VALUES_CLASS);
+            expressions.includeValuesClass();
+        }
     }
 
     /// Returns a model without idioms, whose own text is fit for the reference explorer.
@@ -193,7 +204,8 @@ public final class RandomSource {
         return new RandomSource(new SplittableRandom(seed), Set.of()).generate(seed).text();
     }
 
-    /// Returns a smaller model with several idioms. Consecutive seeds cover all idioms.
+    /// Returns a smaller model with several idioms, which may also call `Values`. Consecutive
+    /// seeds cover all idioms.
     public static Sample withIdioms(long seed) {
         var random = new SplittableRandom(seed);
         var all = Idiom.values();
@@ -245,7 +257,7 @@ public final class RandomSource {
     }
 
     private void state() {
-        var collection = Splitter.on(" | ").splitToList(expressions.pick(COLLECTIONS));
+        var collection = Splitter.on(" | ").splitToList(expressions.pick(collections));
         int hosts = idioms.isEmpty() ? 2 + random.nextInt(2) : 2;
         text.append(
                 """
