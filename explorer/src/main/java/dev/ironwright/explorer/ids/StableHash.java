@@ -181,9 +181,7 @@ public final class StableHash {
                                                             ? type.getSuperclass()
                                                             : type)
                                                     .getTypeName(),
-                                    "Copy collections in the record's compact constructor"
-                                        + " (List.copyOf, Set.copyOf, Map.copyOf); use a list in"
-                                        + " place of an array.")
+                                    "Build collections with the operations of Values, or copy them with List.copyOf, Set.copyOf or Map.copyOf; use a list in place of an array.")
                             : new Mistake(
                                     Mistake.Kind.IDENTITY_EQUALS,
                                     Mistake.Site.of(type),
