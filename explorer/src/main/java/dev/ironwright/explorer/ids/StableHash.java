@@ -7,7 +7,6 @@ import com.google.common.collect.Multiset;
 import dev.ironwright.protocols.internal.ImmutableTypes;
 import dev.ironwright.protocols.internal.collect.StableHashMap;
 import dev.ironwright.protocols.internal.collect.StableHashSet;
-import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
@@ -151,8 +150,7 @@ public final class StableHash {
         private static boolean isImmutable(Class<?> type) {
             var className = type.getName();
             return className.startsWith("java.util.ImmutableCollections")
-                    || type == StableSet.class
-                    || type == StableMap.class
+                    || ImmutableTypes.iteratesInValueOrder(type)
                     || ImmutableTypes.isImmutableContainer(type)
                     || JDK_IMMUTABLE_CLASS_NAMES.matcher(className).matches()
                     || className.startsWith("com.google.common.collect.")
@@ -183,9 +181,7 @@ public final class StableHash {
                                                             ? type.getSuperclass()
                                                             : type)
                                                     .getTypeName(),
-                                    "Copy collections in the record's compact constructor"
-                                        + " (List.copyOf, Set.copyOf, Map.copyOf); use a list in"
-                                        + " place of an array.")
+                                    "Build collections with the operations of Values, or copy them with List.copyOf, Set.copyOf or Map.copyOf; use a list in place of an array.")
                             : new Mistake(
                                     Mistake.Kind.IDENTITY_EQUALS,
                                     Mistake.Site.of(type),
@@ -221,6 +217,9 @@ public final class StableHash {
     public static long of(@Nullable Object value, HashOverrides hashOverrides) {
         if (value == null) {
             return NULL_HASH;
+        }
+        if (value instanceof Integer number) {
+            return RecordHasher.ofInt(number);
         }
         if (value instanceof Record || value instanceof Enum<?>) {
             long overridingHash = hashOverrides.of(value);
@@ -327,7 +326,7 @@ public final class StableHash {
 
     private static long hashUnordered(Collection<?> values, HashOverrides hashOverrides) {
         long hash = EMPTY_SET_HASH;
-        for (var value : values) {
+        for (var value : StableSet.unordered(values)) {
             hash += mix(of(value, hashOverrides));
         }
         return mix(hash);

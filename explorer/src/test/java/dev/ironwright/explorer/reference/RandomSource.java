@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 
 import dev.ironwright.protocols.Network;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class RandomSource {
 
     private static final String DECLARATIONS =
             """
+            import static dev.ironwright.protocols.Values.*;
             import com.google.common.collect.*;
             import dev.ironwright.protocols.*;
             import java.util.*;
@@ -69,6 +71,14 @@ public final class RandomSource {
                     Optional<Integer> | all.stream().max(Comparator.naturalOrder()) | n.seen.stream().toList()
                     """);
 
+    private static final List<String> COLLECTIONS_FROM_VALUES_CLASS =
+            lines(
+                    """
+                    Set<Integer> | union(Set.of(), all) | n.seen
+                    Set<Put> | map(union(Set.<Integer>of(), all), Put::new) | map(n.seen, Put::weight)
+                    Map<Integer, Put> | Values.mapOf(all, Put::new) | n.seen.keySet()
+                    """);
+
     private static final List<String> NODE_BODIES =
             List.of(
                     "",
@@ -89,6 +99,17 @@ public final class RandomSource {
             new Node(self.count + 1, Math.floorMod(#I + x#T, 3) - 1,
                 Phase.values()[Math.floorMod(#I, 3)], #B ? Vote.GIVEN : self.vote, #C,
                 #B ? self.seen : collect(Stream.concat(values(self).stream(), Stream.of(x)).toList())#Q)
+            """;
+
+    /// The same state as [#NEXT], built by `Copyable.with`.
+    private static final String NEXT_BY_COPYING =
+            """
+            [[self.with(Node::count, ~new Node(]]self.count + 1
+                [[).with(Node::level, ~, ]]Math.floorMod(#I + x#T, 3) - 1
+                [[).with(Node::phase, ~, ]]Phase.values()[Math.floorMod(#I, 3)]
+                [[).with(Node::vote, ~, ]]#B ? Vote.GIVEN : self.vote
+                [[).with(Node::last, ~, ]]#C
+                [[).with(Node::seen, ~, ]]#B ? self.seen : collect(Stream.concat(values(self).stream(), Stream.of(x)).toList())[[~#Q]])
             """;
 
     private static final List<String> OUTCOMES =
@@ -162,7 +183,9 @@ public final class RandomSource {
     private final SplittableRandom random;
     private final RandomExpressions expressions;
     private final Set<Idiom> idioms;
+    private final List<String> collections = new ArrayList<>(COLLECTIONS);
     private final boolean hasBacklog;
+    private boolean usesWith;
     private final StringBuilder text = new StringBuilder(DECLARATIONS);
 
     private RandomSource(SplittableRandom random, Set<Idiom> idioms) {
@@ -170,6 +193,10 @@ public final class RandomSource {
         this.idioms = idioms;
         expressions = new RandomExpressions(random, idioms.isEmpty() ? 2 : 1);
         hasBacklog = idioms.stream().anyMatch(Idiom::observesOrder);
+        if (!idioms.isEmpty()) {
+            collections.addAll(COLLECTIONS_FROM_VALUES_CLASS);
+            expressions.includeValuesClass();
+        }
     }
 
     /// Returns a model without idioms, whose own text is fit for the reference explorer.
@@ -177,7 +204,8 @@ public final class RandomSource {
         return new RandomSource(new SplittableRandom(seed), Set.of()).generate(seed).text();
     }
 
-    /// Returns a smaller model with several idioms. Consecutive seeds cover all idioms.
+    /// Returns a smaller model with several idioms, which may also call `Values`. Consecutive
+    /// seeds cover all idioms.
     public static Sample withIdioms(long seed) {
         var random = new SplittableRandom(seed);
         var all = Idiom.values();
@@ -199,6 +227,7 @@ public final class RandomSource {
     }
 
     private Sample generate(long seed) {
+        usesWith = Long.bitCount(seed) % 2 == 0;
         state();
         actions();
         claims();
@@ -228,12 +257,12 @@ public final class RandomSource {
     }
 
     private void state() {
-        var collection = Splitter.on(" | ").splitToList(expressions.pick(COLLECTIONS));
+        var collection = Splitter.on(" | ").splitToList(expressions.pick(collections));
         int hosts = idioms.isEmpty() ? 2 + random.nextInt(2) : 2;
         text.append(
                 """
                 static final int LAST = %5$d;
-                record Node(int count, int level, Phase phase, Vote vote, Command last, %1$s seen%6$s) { %4$s }
+                record Node(int count, int level, Phase phase, Vote vote, Command last, %1$s seen%6$s)%8$s { %4$s }
                 static %1$s collect(List<Integer> all) { return %2$s; }
                 static Collection<Integer> values(Node n) { return %3$s; }
                 [[~static List<?> unordered(Node n) { return List.of(n.count, n.level, n.phase, n.vote, n.last, n.seen%7$s); }]]
@@ -245,7 +274,8 @@ public final class RandomSource {
                                 expressions.pick(NODE_BODIES),
                                 idioms.isEmpty() || random.nextInt(8) == 0 ? 5 - hosts : 2,
                                 hasBacklog ? ", Backlog backlog" : "",
-                                hasBacklog ? ", n.backlog.items" : ""));
+                                hasBacklog ? ", n.backlog.items" : "",
+                                usesWith ? " implements Copyable<Node>" : ""));
         setup(hosts, expressions.pick(List.of(Network.values())).name());
     }
 
@@ -305,7 +335,12 @@ public final class RandomSource {
                     }
                 }
                 """
-                        .formatted(header, parameter, input, NEXT, expressions.pick(OUTCOMES));
+                        .formatted(
+                                header,
+                                parameter,
+                                input,
+                                usesWith ? NEXT_BY_COPYING : NEXT,
+                                expressions.pick(OUTCOMES));
         append(template, "self");
     }
 

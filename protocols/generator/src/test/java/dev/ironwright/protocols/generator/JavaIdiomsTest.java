@@ -40,6 +40,7 @@ class JavaIdiomsTest {
                 "setup-statements",
                 "setup-methods",
                 "api-enums",
+                "subset-parameters",
                 "tokens",
                 "library-containers",
                 "generics",
@@ -55,6 +56,9 @@ class JavaIdiomsTest {
         assertConforms(model, Map.of());
         var project = Generator.generate(model);
         assertTrue(project.server().isPresent(), "no server was generated");
+        project.sources()
+                .forEach((path, source) ->
+                        assertFalse(source.contains("dev.ironwright.protocols"), path));
         var tests =
                 project.files().stream()
                         .filter(file -> file.path().startsWith("src/test/java/"))
@@ -70,13 +74,37 @@ class JavaIdiomsTest {
         assertContains(
                 code,
                 "commit = log.size(); log = append(log, view);",
-                "int newCommit = view; nextView(); commit = newCommit;",
-                "lease.withTerm(3).withLevel(1).withExpiry(5)",
+                "int nextCommit = view; nextView(); commit = nextCommit;",
+                "lease = lease.withTerm(3).withLevel(1).withExpiry(5);",
                 "public Lease copyWithTerm(int term) {",
-                "become(snapshot().withLow(in.message().value() + 1).withLow(0));");
-        for (var absentText : List.of("Copyable", ".with(", "withRenewed", "withHops", ".step(")) {
+                "become(snapshot().withLow(Math.addExact(in.message().value(), 1)).withLow(0));");
+        for (var absentText : List.of("Copyable", "::log", "withRenewed", "withHops", ".step(")) {
             assertFalse(code.contains(absentText), absentText);
         }
+    }
+
+    @Test
+    void localCopiesOfTheStateAreUpdatedInPlaceOnlyIfTheOldStateIsNotNeeded() {
+        generatedServerCompilesAndMatchesModel("local-copies");
+        assertContains(
+                generatedCode("local-copies"),
+                "first = second; if (third == 0) { third = first; } out.send(",
+                "private void rotated() { int nextFirst = second;",
+                "if (third == 2) { third = 0; } }",
+                "var skipped = snapshot().withFirst(2);",
+                "var stale = snapshot().withFirst(1);",
+                "var looped = snapshot();",
+                "var lazy = snapshot().withThird(1);");
+    }
+
+    @Test
+    void variableOfTypeCopyableIsRejectedWithItsLine() {
+        var model =
+                text("local-copies")
+                        .replace(
+                                "var looped = self;",
+                                "Copyable<Host> copyable = self; var looped = self;");
+        assertRejected(model, "Locals.java:70: generated code cannot use Copyable");
     }
 
     @Test
