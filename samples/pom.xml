@@ -27,6 +27,11 @@
     </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-prover</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-diagrams</artifactId>
       <scope>test</scope>
     </dependency>

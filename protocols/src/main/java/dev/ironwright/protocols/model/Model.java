@@ -7,20 +7,26 @@ import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
+import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Picture;
+import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.StepConstraint;
+import dev.ironwright.protocols.StepInvariant;
+import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.internal.ModelAssertions;
 
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,7 +36,7 @@ import java.util.stream.Stream;
 /// name.
 ///
 /// @param type the protocol class
-/// @param claims all claims except step constraints
+/// @param claims all claims except step constraints and those marked [ProofOnly]
 /// @param limits the step constraints
 /// @param pictures the state visualizations, which the search ignores
 /// @param protocol the object whose `setup` is called; a default instance if empty
@@ -113,17 +119,7 @@ public record Model(
                         .map(memberType -> ActionType.of(memberType, boundsClass))
                         .sorted(Comparator.comparing(ActionType::name))
                         .toList();
-        var sharedTypes =
-                actions.stream()
-                        .flatMap(action -> action.shared().stream())
-                        .collect(Collectors.toSet());
-        var modelTypes =
-                new ClaimType.ModelTypes(
-                        boundsClass,
-                        sharedTypes,
-                        refinementsBySpecState(
-                                memberTypes,
-                                new ClaimType.ModelTypes(boundsClass, sharedTypes, Map.of())));
+        var modelTypes = modelTypesOf(boundsClass, actions, memberTypes);
         return new Model(
                 (Class<? extends Protocol<?>>) protocolClass,
                 BoundsType.of((Class<? extends Record>) boundsClass),
@@ -131,6 +127,7 @@ public record Model(
                 memberTypes.stream()
                         .filter(memberType -> isConcreteSubtype(memberType, Claim.class))
                         .filter(memberType -> !isConcreteSubtype(memberType, StepConstraint.class))
+                        .filter(memberType -> !isProofOnly(memberType))
                         .map(memberType -> ClaimType.of(memberType, modelTypes))
                         .sorted(Comparator.comparing(ClaimType::name))
                         .toList(),
@@ -144,6 +141,53 @@ public record Model(
                         .map(memberType -> PictureType.of(memberType, modelTypes))
                         .sorted(Comparator.comparing(PictureType::name))
                         .toList());
+    }
+
+    private static ClaimType.ModelTypes modelTypesOf(
+            Class<?> boundsClass, List<ActionType> actions, List<Class<?>> memberTypes) {
+        var sharedTypes =
+                actions.stream()
+                        .flatMap(action -> action.shared().stream())
+                        .collect(Collectors.toSet());
+        var typesWithoutRefinements = new ClaimType.ModelTypes(boundsClass, sharedTypes, Map.of());
+        return new ClaimType.ModelTypes(
+                boundsClass,
+                sharedTypes,
+                refinementsBySpecState(memberTypes, typesWithoutRefinements));
+    }
+
+    /// Returns true for a claim that models omit because it is marked [ProofOnly].
+    public static boolean isProofOnly(Class<?> type) {
+        return Stream.of(Invariant.class, Witnessed.class, StepInvariant.class)
+                        .anyMatch(kind -> isConcreteSubtype(type, kind))
+                && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
+                        .anyMatch(enclosingType ->
+                                enclosingType.isAnnotationPresent(ProofOnly.class));
+    }
+
+    /// Returns a copy that also has these claims.
+    ///
+    /// @throws MistakeException if a claim is malformed, or its name is taken
+    public Model withAdditionalClaims(List<Class<?>> claimClasses) {
+        var modelTypes =
+                modelTypesOf(
+                        bounds.record(),
+                        actions,
+                        claims.stream().<Class<?>>map(ClaimType::record).toList());
+        var allClaims = new ArrayList<>(claims);
+        for (var claimClass : claimClasses) {
+            if (allClaims.stream()
+                    .anyMatch(claim -> claim.name().equals(claimClass.getSimpleName()))) {
+                throw Mistake.malformed(
+                        claimClass,
+                        "two claims have the name " + claimClass.getSimpleName(),
+                        "Rename one of them.");
+            }
+            ModelAssertions.enable(claimClass);
+            allClaims.add(ClaimType.of(claimClass, modelTypes));
+        }
+        allClaims.sort(Comparator.comparing(ClaimType::name));
+        return new Model(type, bounds, actions, List.copyOf(allClaims), limits, pictures, protocol);
     }
 
     /// Returns the classes nested at any depth in a protocol and in its interfaces, except

@@ -12,16 +12,20 @@ import java.util.Set;
 ///
 /// Each ballot has its own proposer. The claims are IronFleet's lemmas about messages and
 /// votes, restricted to one slot. Their conjunction is inductive and implies that at most one
-/// value is chosen.
+/// value is chosen. `prove` shows that for any number of acceptors; see [MajorityInvariants].
 public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvariants {
 
     /// The bounds of the search.
     ///
-    /// @param acceptors of which two are a majority
+    /// @param acceptors at most three in a search, so that two votes can choose a value
     /// @param lastBallot ballots have numbers from 1, each with its own proposer
     public record Bounds(
-            @Default("3") @Range(min = 2, max = 3) int acceptors,
+            @Default("3") @Range(min = 1, max = 3) int acceptors,
             @Default("2") @Range(min = 1, max = 4) int lastBallot) {
+
+        boolean isMajority(int acceptorCount) {
+            return acceptorCount > acceptors / 2;
+        }
 
         /// The ballots, of which the first has number 1.
         public List<Integer> ballots() {
@@ -133,7 +137,9 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         @Override
         public Outcome<Proposer> step(Proposer self, Local at) {
             if (self.proposed.isPresent()) return skip("has proposed");
-            if (self.promised.size() < 2) return skip("no majority has promised");
+            if (self.promised.size() <= at.hosts(Acceptor.class).size() / 2) {
+                return skip("no majority has promised");
+            }
             if (self.newest.isPresent() && self.newest.get().value != value) {
                 return skip("was told of a vote for another value");
             }
@@ -155,11 +161,11 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
     }
 
     /// A value is chosen.
-    public record SomethingIsChosen(Packet<Accepted> one, Packet<Accepted> other)
+    public record SomethingIsChosen(Packet<Accepted> one, Packet<Accepted> other, Bounds bounds)
             implements Reachable {
         @Override
         public boolean holds() {
-            return ProofInvariants.chosen(one, other);
+            return ProofInvariants.chosen(one, other, bounds);
         }
     }
 

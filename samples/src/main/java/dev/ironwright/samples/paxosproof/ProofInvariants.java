@@ -4,21 +4,26 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.samples.paxosproof.PaxosProof.Accept;
 import dev.ironwright.samples.paxosproof.PaxosProof.Accepted;
 import dev.ironwright.samples.paxosproof.PaxosProof.Acceptor;
+import dev.ironwright.samples.paxosproof.PaxosProof.Bounds;
 import dev.ironwright.samples.paxosproof.PaxosProof.Prepare;
 import dev.ironwright.samples.paxosproof.PaxosProof.Promise;
 import dev.ironwright.samples.paxosproof.PaxosProof.Proposer;
 import dev.ironwright.samples.paxosproof.PaxosProof.Vote;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.StreamSupport;
 
 /// The conjuncts of the inductive invariant of Paxos, adapted from IronFleet's lemmas. A value
 /// counts as proposed if the state of the ballot's proposer records it.
 interface ProofInvariants {
 
-    /// True when these two are a majority's votes for one value in one ballot.
-    static boolean chosen(Packet<Accepted> one, Packet<Accepted> other) {
-        return !one.source().equals(other.source()) && one.message().equals(other.message());
+    /// True when these two are a majority's votes for one value in one ballot. Larger
+    /// majorities are the subject of [MajorityInvariants].
+    static boolean chosen(Packet<Accepted> one, Packet<Accepted> other, Bounds bounds) {
+        return one.message().equals(other.message())
+                && bounds.isMajority(Set.copyOf(List.of(one.source(), other.source())).size());
     }
 
     private static Vote vote(Packet<Accepted> accepted) {
@@ -166,12 +171,12 @@ interface ProofInvariants {
     }
 
     /// A proposal has a majority that permits it: `lemma_2aMessageHas1bQuorumPermittingIt`.
-    record ProposalIsPermitted(At<Proposer> proposer) implements Invariant {
+    record ProposalIsPermitted(At<Proposer> proposer, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
             var self = proposer.state();
             return self.proposed().isEmpty()
-                    || self.promised().size() >= 2
+                    || bounds.isMajority(self.promised().size())
                             && (self.newest().isEmpty()
                                     || self.newest().get().value() == self.proposed().get());
         }
@@ -179,11 +184,12 @@ interface ProofInvariants {
 
     /// Every later ballot proposes the chosen value:
     /// `lemma_ChosenQuorumAnd2aFromLaterBallotMatchValues`.
-    record ChosenIsProposed(Packet<Accepted> one, Packet<Accepted> other, At<Proposer> later)
+    record ChosenIsProposed(
+            Packet<Accepted> one, Packet<Accepted> other, At<Proposer> later, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
-            return !chosen(one, other)
+            return !chosen(one, other, bounds)
                     || PaxosProof.ballotOf(later.id()) <= one.message().ballot()
                     || later.state().proposed().isEmpty()
                     || later.state().proposed().get() == one.message().value();
@@ -195,12 +201,13 @@ interface ProofInvariants {
             Packet<Accepted> one,
             Packet<Accepted> other,
             Packet<Accepted> another,
-            Packet<Accepted> last)
+            Packet<Accepted> last,
+            Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
-            return !chosen(one, other)
-                    || !chosen(another, last)
+            return !chosen(one, other, bounds)
+                    || !chosen(another, last, bounds)
                     || one.message().value() == another.message().value();
         }
     }

@@ -5,6 +5,7 @@ import dev.ironwright.protocols.*;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /// Chang-Roberts leader election on a ring: the node with the highest identifier wins.
 ///
@@ -20,6 +21,9 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
 
         public Bounds {
             ids = List.copyOf(ids);
+            if (Set.copyOf(ids).size() != ids.size()) {
+                throw new IllegalArgumentException("the ids " + ids + " are not distinct");
+            }
         }
 
         /// The place of the node with the greatest name.

@@ -1,9 +1,11 @@
 package dev.ironwright.invariants.prover;
 
+import dev.ironwright.invariants.prover.source.SourceIndex;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.Witnessed;
@@ -21,6 +23,25 @@ import java.util.Map;
 /// @param omittedClaims the reason why each remaining claim is not attempted, by name
 record ClaimSelection(
         List<ClaimType> requiredClaims, List<ClaimType> lemmas, Map<String, String> omittedClaims) {
+
+    /// Adds the claims marked [ProofOnly], except those that are nested in another protocol.
+    static Model withProofOnlyClaims(Model model, SourceIndex sources) {
+        var ownClasses = Model.parts(model.type()).toList();
+        return model.withAdditionalClaims(
+                Values.filter(
+                        sources.proofOnlyClasses(),
+                        type ->
+                                Model.isProofOnly(type)
+                                        && (ownClasses.contains(type)
+                                                || !isNestedInProtocol(type))));
+    }
+
+    private static boolean isNestedInProtocol(Class<?> type) {
+        var enclosingClass = type.getEnclosingClass();
+        return enclosingClass != null
+                && (Protocol.class.isAssignableFrom(enclosingClass)
+                        || isNestedInProtocol(enclosingClass));
+    }
 
     /// Classifies a model's claims.
     ///

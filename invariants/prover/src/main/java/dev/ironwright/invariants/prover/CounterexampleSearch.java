@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.prover;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.induction.Induction;
@@ -13,14 +14,16 @@ import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.validation.ModelSizes;
 import dev.ironwright.protocols.Refinement;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Model;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -44,29 +47,30 @@ final class CounterexampleSearch {
         this.progressListener = progressListener;
     }
 
-    /// Returns a counterexample, or an undecided outcome that lists the searched instances.
+    /// Returns a counterexample, or an undecided outcome that lists the searched instances. The
+    /// violation of a claim is preferred to that of a lemma that exists only for the proof.
     ///
-    /// @param requiredNames the claims whose violation would be a counterexample
+    /// @param requiredClaims the claims whose violation would be a counterexample
     /// @param claims those claims and the lemmas that the proof assumed
     ProofOutcome explain(
-            OpenObligation obligation, Set<String> requiredNames, List<SymbolicClaim> claims) {
+            OpenObligation obligation, List<ClaimType> requiredClaims, List<SymbolicClaim> claims) {
+        var checkedClaims =
+                Values.filter(requiredClaims, claim -> !Model.isProofOnly(claim.record()));
         var searchedInstances = new ArrayList<Instance>();
         for (var size : sizes) {
             if (budget.isExhausted()) {
                 break;
             }
             progressListener.accept("searching for a counterexample with " + size.description());
-            var instance = size.instance();
-            searchedInstances.add(instance);
-            var search =
-                    Checker.check(
-                            instance.claiming(enabledNames(instance, requiredNames.stream())),
-                            searchPlan(),
-                            budget.control(),
-                            _ -> {});
-            if (search.verdict() instanceof Verdict.Violated
-                    || search.verdict() instanceof Verdict.Failed) {
-                return new ProofOutcome.Violated(obligation, search);
+            searchedInstances.add(size.instance());
+            var violation = findViolation(size.instance(), requiredClaims);
+            if (violation.isPresent()) {
+                boolean hasBothKinds =
+                        !checkedClaims.isEmpty() && checkedClaims.size() < requiredClaims.size();
+                var preferredViolation =
+                        hasBothKinds ? findViolation(size.instance(), checkedClaims) : violation;
+                return new ProofOutcome.Violated(
+                        obligation, preferredViolation.orElse(violation.get()));
             }
         }
         return sizes.stream()
@@ -79,6 +83,19 @@ final class CounterexampleSearch {
                                 ProofOutcome.Undecided.Cause.SOLVER,
                                 Optional.of(obligation),
                                 searchedInstances));
+    }
+
+    private Optional<Report> findViolation(Instance instance, List<ClaimType> claims) {
+        var claimNames = enabledNames(instance, claims.stream().map(ClaimType::name));
+        return Optional.of(
+                        Checker.check(
+                                instance.claiming(claimNames),
+                                searchPlan(),
+                                budget.control(),
+                                _ -> {}))
+                .filter(search ->
+                        search.verdict() instanceof Verdict.Violated
+                                || search.verdict() instanceof Verdict.Failed);
     }
 
     private Plan searchPlan() {

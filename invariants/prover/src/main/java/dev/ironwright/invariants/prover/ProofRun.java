@@ -17,10 +17,11 @@ import dev.ironwright.invariants.prover.validation.TranslationValidator;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.When;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ResolvedSources;
 import dev.ironwright.protocols.loader.Variant;
-import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,8 +52,7 @@ final class ProofRun {
     private final ProofRequest request;
     private final TimeBudget budget;
     private final Consumer<String> progressListener;
-    private final ClaimSelection selection;
-    private final ModelSizes sizes;
+
     private final Map<String, String> omittedClaims = Collections.synchronizedMap(new TreeMap<>());
     private volatile List<String> parameters = List.of();
     private volatile List<String> assumptions = List.of();
@@ -73,19 +73,6 @@ final class ProofRun {
         this.request = request;
         this.budget = budget;
         this.progressListener = progressListener;
-        selection = ClaimSelection.of(loadedModel.model(), request.propertyNames());
-        omittedClaims.putAll(selection.omittedClaims());
-        var scope = request.scope();
-        var baseSettings =
-                new HashMap<>(loadedModel.variant().map(Variant::settings).orElse(Map.of()));
-        baseSettings.putAll(scope.fixedBounds());
-        sizes =
-                new ModelSizes(
-                        loadedModel.model(),
-                        scope.keptMaximums(),
-                        baseSettings,
-                        scope.fixedBounds().keySet(),
-                        scope.network());
     }
 
     ProofOutcome run() {
@@ -159,7 +146,26 @@ final class ProofRun {
         }
     }
 
+    private ModelSizes sizesOf(Model model) {
+        var scope = request.scope();
+        var baseSettings =
+                new HashMap<>(loadedModel.variant().map(Variant::settings).orElse(Map.of()));
+        baseSettings.putAll(scope.fixedBounds());
+        return new ModelSizes(
+                model,
+                scope.keptMaximums(),
+                baseSettings,
+                scope.fixedBounds().keySet(),
+                scope.network());
+    }
+
     private ProofOutcome prove(Evaluator evaluator) {
+        var sizes =
+                sizesOf(
+                        ClaimSelection.withProofOnlyClaims(
+                                loadedModel.model(), evaluator.sources()));
+        var selection = ClaimSelection.of(sizes.model(), request.propertyNames());
+        omittedClaims.putAll(selection.omittedClaims());
         var scope = request.scope();
         var bounds =
                 new SymbolicBounds(
@@ -169,13 +175,13 @@ final class ProofRun {
                         scope.fixedBounds());
         parameters = bounds.descriptions();
         var model = SymbolicModel.of(evaluator, sizes.model(), bounds, scope.network());
-        assumptions = describeAssumptions(model);
-        var claims = translateClaims(model.system(), evaluator.sources());
+        assumptions = describeAssumptions(model, selection);
+        var claims = translateClaims(selection, model.system(), evaluator.sources());
         var loadingFailure = ObligationSolver.loadingFailure();
         if (loadingFailure.isPresent()) {
             return new ProofOutcome.SolverUnavailable(loadingFailure.get());
         }
-        var search = prepareSearch(model, claims);
+        var search = prepareSearch(model, sizes, selection, claims);
         openObligation = search.run();
         search.droppedLemmas()
                 .forEach((name, obligation) ->
@@ -188,15 +194,19 @@ final class ProofRun {
         if (!request.searchesCounterexamples()) {
             return new Undecided(Undecided.Cause.SOLVER, openObligation, List.of());
         }
-        var requiredNames = Set.copyOf(Values.map(selection.requiredClaims(), ClaimType::name));
+
         var outcome =
                 new CounterexampleSearch(sizes, budget, progressListener)
-                        .explain(openObligation.orElseThrow(), requiredNames, search.claims());
+                        .explain(
+                                openObligation.orElseThrow(),
+                                selection.requiredClaims(),
+                                search.claims());
         return outcome instanceof Undecided && budget.isExhausted() ? stoppedOutcome() : outcome;
     }
 
     /// Returns the required claims and the supported lemmas, in declaration order.
-    private List<SymbolicClaim> translateClaims(TransitionSystem system, SourceIndex sources) {
+    private List<SymbolicClaim> translateClaims(
+            ClaimSelection selection, TransitionSystem system, SourceIndex sources) {
         var types = new ArrayList<>(Values.concat(selection.requiredClaims(), selection.lemmas()));
         types.sort(Comparator.comparing(type -> sources.declarationIndexOf(type.record())));
         var claims = new ArrayList<SymbolicClaim>();
@@ -216,7 +226,11 @@ final class ProofRun {
     }
 
     /// Guesses invariants from sampled states, and validates the translation in them.
-    private ProofSearch prepareSearch(SymbolicModel model, List<SymbolicClaim> translatedClaims) {
+    private ProofSearch prepareSearch(
+            SymbolicModel model,
+            ModelSizes sizes,
+            ClaimSelection selection,
+            List<SymbolicClaim> translatedClaims) {
         progressListener.accept("comparing the translation with the compiled model");
         var samples = new Samples(model.system(), sizes);
         var guessGroups =
@@ -249,7 +263,7 @@ final class ProofRun {
         comparisonCount =
                 new TranslationValidator(
                                 model,
-                                claims,
+                                translatedClaims,
                                 samples,
                                 GuessedInvariant.rolesByPath(search.guesses()))
                         .validate();
@@ -257,7 +271,7 @@ final class ProofRun {
         return search;
     }
 
-    private List<String> describeAssumptions(SymbolicModel model) {
+    private List<String> describeAssumptions(SymbolicModel model, ClaimSelection selection) {
         var sentences = new ArrayList<String>();
         request.scope()
                 .keptMaximums()
@@ -269,6 +283,16 @@ final class ProofRun {
         }
         if (!model.system().layout().roles().isEmpty()) {
             sentences.add("The network is " + model.system().layout().network().label() + ".");
+        }
+        for (var claim : Values.concat(selection.requiredClaims(), selection.lemmas())) {
+            var condition = claim.record().getAnnotation(When.class);
+            if (condition != null) {
+                sentences.add(
+                        claim.name()
+                                + " applies only to bounds for which "
+                                + condition.value()
+                                + " is true.");
+            }
         }
         sentences.add("No integer overflows.");
         return sentences;

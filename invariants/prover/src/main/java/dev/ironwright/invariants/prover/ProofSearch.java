@@ -73,7 +73,8 @@ final class ProofSearch {
                 if (claim.isStateInvariant()
                         && obligations.proveImplied(
                                 claim,
-                                Values.filter(inductiveClaims, premise -> premise != claim))) {
+                                Values.filter(
+                                        inductiveClaims, premise -> !premise.equals(claim)))) {
                     inductiveClaims.remove(claim);
                 } else if (requiredClaims.contains(claim)) {
                     return openObligation;
@@ -163,7 +164,8 @@ final class ProofSearch {
             SymbolicClaim claim, Set<SymbolicClaim> assumedClaims, Effort effort) {
         var premises =
                 Values.filter(
-                        claims, premise -> premise == claim || assumedClaims.contains(premise));
+                        claims,
+                        premise -> premise.equals(claim) || assumedClaims.contains(premise));
         return obligations.proveInductive(claim, List.of(new Attempt(premises, effort))).isEmpty();
     }
 

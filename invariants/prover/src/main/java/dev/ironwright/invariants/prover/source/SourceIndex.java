@@ -13,6 +13,7 @@ import com.sun.source.util.Trees;
 
 import dev.ironwright.invariants.prover.library.Library;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.loader.ResolvedSources;
 import dev.ironwright.protocols.loader.SourceFile;
 
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
@@ -170,6 +172,28 @@ public final class SourceIndex {
 
     static UnsupportedConstructException missingSource(String name) {
         return new UnsupportedConstructException(name + ", whose source is not part of the model");
+    }
+
+    /// Returns the classes that are marked [ProofOnly], or are nested in one that is.
+    public List<Class<?>> proofOnlyClasses() {
+        return typesByBinaryName.values().stream()
+                .filter(type ->
+                        type.getNestingKind() == NestingKind.TOP_LEVEL
+                                || type.getNestingKind() == NestingKind.MEMBER)
+                .filter(SourceIndex::isInProofOnlyType)
+                .<Class<?>>map(this::classOf)
+                .toList();
+    }
+
+    private static boolean isInProofOnlyType(@Nullable Element element) {
+        return element instanceof TypeElement
+                && (element.getAnnotationMirrors().stream()
+                                .anyMatch(annotation ->
+                                        annotation
+                                                .getAnnotationType()
+                                                .toString()
+                                                .equals(ProofOnly.class.getName()))
+                        || isInProofOnlyType(element.getEnclosingElement()));
     }
 
     /// Returns the position of a class in the order in which the sources declare their types.

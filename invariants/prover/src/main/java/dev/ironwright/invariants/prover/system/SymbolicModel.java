@@ -24,7 +24,8 @@ public record SymbolicModel(
 
     /// Translates a model's setup and actions.
     ///
-    /// @throws UnsupportedConstructException if they are outside the supported subset
+    /// @throws dev.ironwright.invariants.prover.value.UnsupportedConstructException
+    ///     if they are outside the supported subset
     public static SymbolicModel of(
             Evaluator evaluator,
             Model model,

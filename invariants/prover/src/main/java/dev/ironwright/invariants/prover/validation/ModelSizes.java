@@ -163,7 +163,10 @@ public final class ModelSizes {
                                 case List<?> list when !list.isEmpty() ->
                                         List.of(
                                                 list.reversed(),
-                                                Values.append(list, list.getLast()));
+                                                Stream.concat(
+                                                                list.stream(),
+                                                                Stream.of(list.getLast()))
+                                                        .toList());
                                 default -> List.of();
                             };
                     return alternatives.stream()

@@ -98,7 +98,7 @@ public final class SymbolicCollection implements Value {
         return new SymbolicCollection(
                 false,
                 indexSet.matchQuery,
-                condition -> condition == ALWAYS ? length : indexSet.count(condition),
+                condition -> condition.equals(ALWAYS) ? length : indexSet.count(condition),
                 Value::of);
     }
 
@@ -266,7 +266,7 @@ public final class SymbolicCollection implements Value {
                         matchQuery,
                         condition -> {
                             var distinctCount = plainSet.count(condition);
-                            if (condition != ALWAYS || size().isNumber()) {
+                            if (!condition.equals(ALWAYS) || size().isNumber()) {
                                 return distinctCount;
                             }
                             var hasDuplicates =
@@ -294,7 +294,7 @@ public final class SymbolicCollection implements Value {
         return new SymbolicCollection(
                 isSet,
                 matchQuery,
-                condition -> condition == ALWAYS ? size() : setOf(matchQuery).count(condition),
+                condition -> condition.equals(ALWAYS) ? size() : setOf(matchQuery).count(condition),
                 elementAtIndex);
     }
 
@@ -305,7 +305,7 @@ public final class SymbolicCollection implements Value {
                 condition -> anyMatch(element -> condition.test(function.apply(element))),
                 condition ->
                         count(
-                                condition == ALWAYS
+                                condition.equals(ALWAYS)
                                         ? ALWAYS
                                         : element -> condition.test(function.apply(element))),
                 isOrdered() ? index -> function.apply(elementAt(index)) : null);

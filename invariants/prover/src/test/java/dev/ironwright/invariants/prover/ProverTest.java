@@ -1,0 +1,237 @@
+package dev.ironwright.invariants.prover;
+
+import static dev.ironwright.invariants.prover.TestModels.TOKEN_RING;
+import static dev.ironwright.invariants.prover.TestModels.assertProved;
+import static dev.ironwright.invariants.prover.TestModels.edited;
+import static dev.ironwright.invariants.prover.TestModels.prove;
+import static dev.ironwright.invariants.prover.TestModels.withMembers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.prover.ProofOutcome.Undecided;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.loader.Loaded;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Tests each outcome and option of a proof, on variations of a token ring.
+@Tag("integration")
+class ProverTest {
+
+    private static String withNodeThatKeepsToken(int index) {
+        return edited(
+                TOKEN_RING, "to(new Node(false))", "to(new Node(at.index() == " + index + "))");
+    }
+
+    @Test
+    void inductiveClaimsAreProvedAndTheReportStatesTheirScope() {
+        var report = prove(TOKEN_RING);
+        assertProved(report);
+        assertEquals(List.of("OneHolder", "NotHeldInFlight", "OneToken"), report.provedClaims());
+        assertEquals(Map.of("SomeNodeHolds", "a reachability goal"), report.omittedClaims());
+        assertEquals(List.of("nodes >= 1"), report.parameters());
+        assertTrue(report.generatedInvariants().contains("Token has one copy"), report::toString);
+        assertTrue(report.statistics().validatedBounds().contains("nodes=21"), report::toString);
+    }
+
+    @Test
+    void bugAtALargerSizeGivesATraceWithThoseBounds() {
+        var outcome =
+                assertInstanceOf(
+                        ProofOutcome.Violated.class, prove(withNodeThatKeepsToken(3)).outcome());
+        assertEquals(4, outcome.search().instance().hosts().size());
+        assertEquals("Pass preserves NotHeldInFlight", outcome.obligation().description());
+    }
+
+    @Test
+    void missingLemmaGivesACounterexampleToInduction() {
+        var outcome =
+                assertInstanceOf(
+                        ProofOutcome.NotInductive.class,
+                        prove(edited(TOKEN_RING, "return !node.state().holds;", "return true;"))
+                                .outcome());
+        assertEquals("Take preserves OneHolder", outcome.obligation().description());
+        assertTrue(outcome.induction().isRefuted());
+    }
+
+    @Test
+    void bugBeyondTheRangeIsUndecidedUnlessTheMaximumIsKeptOrTheBoundIsFixed() {
+        var source = withNodeThatKeepsToken(1000);
+        var outcome = assertInstanceOf(Undecided.class, prove(source).outcome());
+        assertEquals(Undecided.Cause.SOLVER, outcome.cause());
+        assertTrue(outcome.searchedInstances().size() > 1);
+
+        var limitedReport = prove(source, ProofRequest.DEFAULT.withKeptMaximums(List.of("nodes")));
+        assertProved(limitedReport);
+        assertEquals(List.of("nodes >= 1 and <= 5"), limitedReport.parameters());
+        var fixedReport = prove(source, ProofRequest.DEFAULT.withFixedBounds(Map.of("nodes", "4")));
+        assertProved(fixedReport);
+        assertEquals(List.of("nodes = 4"), fixedReport.parameters());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "if (at.index() == 1000) throw new IllegalStateException();",
+                "if (at.index() == 1000) return skip(\"after \" + at.role().get(at.index() + 1));",
+                "if (at.index() == 1000) return to(self).send(new HostId(\"node\", -1), new"
+                        + " Token());"
+            })
+    void errorInADistantHostPreventsAProof(String statement) {
+        var source =
+                edited(
+                        TOKEN_RING,
+                        "if (!self.holds) return",
+                        statement + "\nif (!self.holds) return");
+        assertInstanceOf(
+                Undecided.class,
+                prove(source, ProofRequest.DEFAULT.withCounterexampleSearch(false)).outcome());
+    }
+
+    @Test
+    void unrequestedLemmasAreUsedOnlyIfTheyAreProved() {
+        var smallRingLemma =
+                "record FewNodes(At<Node> node) implements Invariant { public boolean holds() {"
+                        + " return node.id().index() < 1000; } }";
+        var request =
+                ProofRequest.DEFAULT
+                        .withProperties(List.of("OneHolder"))
+                        .withCounterexampleSearch(false);
+        var report = prove(withMembers(TOKEN_RING, smallRingLemma), request);
+        assertProved(report);
+        assertEquals(
+                "not proved that FewNodes holds initially", report.omittedClaims().get("FewNodes"));
+        assertFalse(
+                prove(withMembers(withNodeThatKeepsToken(1000), smallRingLemma), request)
+                        .isProved());
+    }
+
+    @Test
+    void proofOnlyClaimsAreProvedButAreNotPartOfTheModel() {
+        var source = edited(TOKEN_RING, "record OneToken", "@ProofOnly record OneToken");
+        assertTrue(TestModels.load(source).model().claim("OneToken").isEmpty());
+        assertTrue(prove(source).provedClaims().contains("OneToken"));
+    }
+
+    @Test
+    void anotherNetworkChangesTheResult() {
+        assertProved(prove(TOKEN_RING, ProofRequest.DEFAULT.withNetwork(Network.ORDERED_LOSSY)));
+        assertInstanceOf(
+                ProofOutcome.Violated.class,
+                prove(TOKEN_RING, ProofRequest.DEFAULT.withNetwork(Network.UNORDERED_DUPLICATING))
+                        .outcome());
+    }
+
+    @Test
+    void unsupportedCodeIsReportedWithItsLineAndARemedy() {
+        var source =
+                edited(
+                        TOKEN_RING,
+                        "if (!self.holds) return",
+                        "while (self.holds && at.index() < 0) {}\nif (!self.holds) return");
+        var outcome = assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome());
+        assertEquals(
+                "a while loop at Ring.java:16",
+                outcome.construct() + " at " + outcome.file() + ":" + outcome.line());
+        assertTrue(outcome.remedy().isPresent());
+    }
+
+    @Test
+    void faultsAreUnsupported() {
+        var source = edited(TOKEN_RING, "Network.UNORDERED)", "Network.UNORDERED).clocks(2)");
+        var outcome = assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome());
+        assertEquals("the setting Setup.clocks", outcome.construct());
+    }
+
+    @Test
+    void sourceThatDiffersFromTheCompiledModelIsAnInternalError() {
+        var compiledModel = TestModels.load(withNodeThatKeepsToken(0)).model();
+        var correctModel = TestModels.load(TOKEN_RING);
+        var mismatchedModel =
+                new Loaded(
+                        "ring", compiledModel, correctModel.sources(), Optional.empty(), List.of());
+        var error =
+                assertThrows(
+                        IllegalStateException.class,
+                        () -> {
+                            var _ =
+                                    Prover.prove(
+                                            mismatchedModel,
+                                            ProofRequest.DEFAULT,
+                                            new Control(),
+                                            _ -> {});
+                        });
+        assertTrue(
+                error.getMessage().contains("disagrees with the compiled model"),
+                error::getMessage);
+    }
+
+    @Test
+    void cancellationEndsTheProof() {
+        var control = new Control();
+        var report =
+                Prover.prove(
+                        TestModels.load(TOKEN_RING),
+                        ProofRequest.DEFAULT,
+                        control,
+                        task -> {
+                            if (task.contains("preserves")) {
+                                control.stop();
+                            }
+                        });
+        assertEquals(
+                Undecided.Cause.CANCELLED,
+                assertInstanceOf(Undecided.class, report.outcome()).cause());
+        assertEquals(List.of(), report.provedClaims());
+    }
+
+    @Test
+    void invalidRequestsAreRejected() {
+        assertThrows(
+                IllegalArgumentException.class,
+                () ->
+                        prove(
+                                TOKEN_RING,
+                                ProofRequest.DEFAULT.withProperties(List.of("SomeNodeHolds"))));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> prove(TOKEN_RING, ProofRequest.DEFAULT.withKeptMaximums(List.of("hosts"))));
+    }
+
+    @Test
+    void emittedQueriesAreTheSameInEveryRun(@TempDir Path folder) throws IOException {
+        var firstQueries = emittedQueries(folder.resolve("first"));
+        assertFalse(firstQueries.isEmpty());
+        assertTrue(
+                firstQueries.values().stream().allMatch(query -> query.endsWith("(check-sat)\n")));
+        assertEquals(firstQueries, emittedQueries(folder.resolve("second")));
+    }
+
+    private static Map<Path, String> emittedQueries(Path directory) throws IOException {
+        assertProved(prove(TOKEN_RING, ProofRequest.DEFAULT.withEmitDirectory(directory)));
+        var queriesByFile = new TreeMap<Path, String>();
+        try (var files = Files.list(directory)) {
+            for (var file : files.toList()) {
+                queriesByFile.put(file.getFileName(), Files.readString(file));
+            }
+        }
+        return queriesByFile;
+    }
+}

@@ -1,0 +1,24 @@
+package dev.ironwright.protocols;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Marks invariants that only `prove` uses, typically the lemmas of a proof. They are proved like
+/// any claim, but do not slow down a search or change its counterexamples.
+///
+/// It applies to an [Invariant], a [Witnessed] claim or a [StepInvariant], or to all such claims
+/// that are nested in the annotated type. That type may be in a file of its own:
+///
+/// ```java
+/// @ProofOnly
+/// interface TicketLemmas {
+///     record NotHeldInFlight(At<Host> host, Packet<Pass> pass) implements Invariant {
+///         public boolean holds() { return !host.state().hasTicket(); }
+///     }
+/// }
+/// ```
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface ProofOnly {}
