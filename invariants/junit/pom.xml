@@ -41,6 +41,12 @@
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-reports</artifactId>
     </dependency>
+    <!-- Only ProtocolProof needs it, and it brings Z3 (63 MB). -->
+    <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-operations</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Whoever writes tests has JUnit, in a version of their own. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-prover</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-generator</artifactId>
     </dependency>
     <dependency>

@@ -112,7 +112,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- What spark-submit takes: one jar with all but Spark and the window. -->
+      <!-- What spark-submit takes: one jar with all but Spark, the window and Z3. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.1</version>
@@ -131,6 +131,7 @@
                   <exclude>io.github.mkpaz:*</exclude>
                   <exclude>org.fxmisc.*:*</exclude>
                   <exclude>org.kordamp.ikonli:*</exclude>
+                  <exclude>tools.aqua:*</exclude>
                 </excludes>
               </artifactSet>
               <filters>

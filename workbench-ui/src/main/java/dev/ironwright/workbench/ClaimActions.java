@@ -22,8 +22,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Starts claim and induction checks of the open model with the form's bounds, saving edits
-/// first.
+/// Starts claim checks, induction checks and proofs of the open model, saving edits first.
 public final class ClaimActions {
 
     private final ClaimsPageViewModel claimsPage;
@@ -116,6 +115,33 @@ public final class ClaimActions {
                                         commandLine));
                     });
         });
+    }
+
+    /// Proves the selected claims for all values of the bounds.
+    public void proveClaims() {
+        withSavedModel(model -> {
+            claimsPage.showClaims(model);
+            instantiator.instantiate(model, _ -> proveClaims(model));
+        });
+    }
+
+    private void proveClaims(Loaded model) {
+        var modelNameOrPath = source.modelNameOrPathProperty().get();
+        var selectedRequest = claimsPage.proof().selectedRequest();
+        var request =
+                form.options()
+                        .networkProperty()
+                        .get()
+                        .map(selectedRequest::withNetwork)
+                        .orElse(selectedRequest);
+        var subject =
+                new ConfiguredModel(
+                        modelNameOrPath,
+                        model,
+                        form.instanceWithAllClaims(model),
+                        Plan.DEFAULT,
+                        form.proofCommand(modelNameOrPath, request));
+        claimsPage.proof().prove(subject, request);
     }
 
     /// True if the model is the user's own, so that lemmas can be inserted.

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Computes the status banner for the Claims page, for an export, and for traces that did not
 /// come from the last search.
@@ -59,6 +60,7 @@ final class PageBanner {
                 claimsPage.statusText(),
                 claimsPage.warningProperty(),
                 claimsPage.inference().stateProperty(),
+                claimsPage.proof().stateProperty(),
                 exportBanner,
                 modelName);
     }
@@ -141,8 +143,10 @@ final class PageBanner {
                         ? overallSeverity(claimRows)
                         : Severity.NEUTRAL;
         var knownViolations =
-                claimsPage.inference().violationsAtOtherBounds().stream()
-                        .map(ReportLine::text)
+                Stream.concat(
+                                claimsPage.proof().violationText().stream(),
+                                claimsPage.inference().violationsAtOtherBounds().stream()
+                                        .map(ReportLine::text))
                         .toList();
         return new Banner(
                 severity == Severity.GOOD && !knownViolations.isEmpty()

@@ -7,6 +7,7 @@ import dev.ironwright.workbench.bounds.BoundsView;
 import dev.ironwright.workbench.claims.ClaimsPage;
 import dev.ironwright.workbench.claims.InductionView;
 import dev.ironwright.workbench.claims.InferenceView;
+import dev.ironwright.workbench.claims.ProofView;
 import dev.ironwright.workbench.cluster.ClusterView;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.explore.ExploreContext;
@@ -94,6 +95,15 @@ record PageFactory(
                         claimActions::insertLemmas,
                         claimActions.isSourceEditable(),
                         viewModel::openTrace);
+        var proofView =
+                new ProofView(
+                        viewModel.claims().proof(),
+                        claimActions::proveClaims,
+                        viewModel::openTrace,
+                        span -> {
+                            viewModel.pageProperty().set(WorkbenchViewModel.Page.MODEL);
+                            sourceView.jumpTo(span.file().name(), span.firstLine(), 1);
+                        });
         var checkSelectedButton = commands.runCommands().checkSelectedClaim().createButton();
         checkSelectedButton.setId("check-claim");
         var checkAllButton = commands.runCommands().checkAllClaims().createButton();
@@ -103,6 +113,7 @@ record PageFactory(
                 viewModel::openTrace,
                 inductionView,
                 inferenceView,
+                proofView,
                 checkSelectedButton,
                 checkAllButton);
     }

@@ -115,13 +115,17 @@ public final class ProtocolCheck {
 
     /// Sets one bound as on the command line, such as `hosts=3`.
     public ProtocolCheck set(String setting) {
+        addBoundSetting(setting, boundSettings);
+        return this;
+    }
+
+    static void addBoundSetting(String setting, Map<String, String> settings) {
         var nameAndValue = setting.split("=", 2);
         if (nameAndValue.length < 2) {
             throw new IllegalArgumentException(
                     "a bound must be written as name=value, such as hosts=3, but was: " + setting);
         }
-        boundSettings.put(nameAndValue[0], nameAndValue[1]);
-        return this;
+        settings.put(nameAndValue[0], nameAndValue[1]);
     }
 
     /// Selects a seeded bug or configuration. For `Ticket.java`, the name `forgets` refers to
@@ -233,6 +237,10 @@ public final class ProtocolCheck {
     }
 
     private Loaded loadModel() {
+        return loadModel(protocol, variant);
+    }
+
+    static Loaded loadModel(ProtocolClass protocol, Optional<String> variant) {
         return LOADED_MODELS.computeIfAbsent(new CacheKey(protocol, variant), CacheKey::loadModel);
     }
 

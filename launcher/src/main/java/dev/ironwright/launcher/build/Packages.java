@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /// script runs this file as source. It requires the JDK, `tar` and, for a `.deb`, `dpkg-deb`.
 ///
 /// - `ironwright-VERSION-SYSTEM-no-runtime.zip` requires an installed JDK 25. It is specific to
-///   the platform because JavaFX is.
+///   the platform because JavaFX and Z3 are.
 /// - `ironwright-VERSION-SYSTEM.tar.gz` (`.zip` on Windows) bundles a Java runtime.
 /// - `ironwright_VERSION_ARCHITECTURE.deb` is built only on Debian and Ubuntu.
 public final class Packages {
@@ -117,6 +117,10 @@ public final class Packages {
                     buildOutputFolder.resolve(entryName),
                     stagingFolder.resolve("app").resolve(entryName));
         }
+        Z3Libraries.keepOnly(
+                Z3Libraries.platformFolder(
+                        System.getProperty("os.name"), System.getProperty("os.arch")),
+                stagingFolder.resolve("app/lib"));
         copyRecursively(
                 checkoutRoot.resolve(SPARK_JAR_PATH),
                 stagingFolder.resolve("app/spark/ironwright-cluster.jar"));

@@ -8,6 +8,7 @@ import dev.ironwright.launcher.cli.analysis.EstimateCommand;
 import dev.ironwright.launcher.cli.analysis.InductCommand;
 import dev.ironwright.launcher.cli.analysis.InferCommand;
 import dev.ironwright.launcher.cli.analysis.MutateCommand;
+import dev.ironwright.launcher.cli.analysis.ProveCommand;
 import dev.ironwright.launcher.cli.analysis.SimulateCommand;
 import dev.ironwright.launcher.cli.analysis.StatesCommand;
 import dev.ironwright.launcher.cli.check.CheckCommand;
@@ -59,6 +60,7 @@ public final class CommandDispatcher {
                     .put("mutate", MutateCommand::new)
                     .put("induct", InductCommand::new)
                     .put("infer", InferCommand::new)
+                    .put("prove", ProveCommand::new)
                     .put("trace", TraceCommand::new)
                     .put("states", StatesCommand::new)
                     .put("reduce", ReduceCommand::new)

@@ -16,6 +16,7 @@ import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.mutation.MutantRunner;
+import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.mutator.Mutator;
 
@@ -120,6 +121,7 @@ class ArchitectureTest {
                         LivenessChecker.class,
                         RandomWalkSimulator.class,
                         Induction.class,
+                        Prover.class,
                         Mutator.class,
                         MutantRunner.class,
                         Conformance.class)
@@ -161,6 +163,35 @@ class ArchitectureTest {
                 .because(
                         "the solver must stay replaceable: ask invariants.induction for the answer")
                 .allowEmptyShould(allEmpty())
+                .check(code);
+    }
+
+    @Test
+    void onlyTheProverDependsOnZ3() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("dev.ironwright.invariants.prover..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("com.microsoft.z3..", "tools.aqua..")
+                .because("every other command must work where Z3 cannot be loaded")
+                .check(code);
+    }
+
+    @Test
+    void onlyProofsInJUnitDependOnItsOptionalLibraries() {
+        noClasses()
+                .that()
+                .resideInAPackage(Part.JUNIT.packages())
+                .and()
+                .haveNameNotMatching(".*\\.ProofRunner(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "dev.ironwright.invariants.internal.prove..",
+                        "dev.ironwright.invariants.prover..",
+                        "dev.ironwright.invariants.induction..")
+                .because("tests that only check models must not need the solvers")
                 .check(code);
     }
 

@@ -68,6 +68,7 @@ class CommandMatrixTest {
                     new Row("mutate MODEL --workers 1 --limit 2 --max-states 200", VERDICTS),
                     new Row("induct MODEL --workers 1 --max-time TIME", PROOF_VERDICTS),
                     new Row("infer MODEL --workers 1 --max-time TIME", PROOF_VERDICTS),
+                    new Row("prove MODEL --max-time TIME", Set.of(OK, NOT_INDUCTIVE, LIMIT)),
                     new Row("states MODEL --workers 1 --max-states 200", Set.of(OK)),
                     new Row("trace @walk.itf.json MODEL", Set.of(OK)),
                     new Row("reduce @walk.itf.json MODEL", Set.of(OK)),

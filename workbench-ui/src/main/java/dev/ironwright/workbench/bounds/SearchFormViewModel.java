@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -204,6 +205,17 @@ public final class SearchFormViewModel {
                 .addClassPath(classPath.get())
                 .addBoundSettings(bounds.commandLineSettingsProperty().get())
                 .addRepeatedOption(claimOption, claimNames)
+                .addOptions(withNetworkFlag(Map.of()))
+                .toString();
+    }
+
+    /// Returns a `prove` command line, which does not depend on the bounds.
+    public String proofCommand(String modelNameOrPath, ProofRequest request) {
+        return new CommandLineBuilder("prove")
+                .addArgument(modelNameOrPath)
+                .addClassPath(classPath.get())
+                .addRepeatedOption("--property", request.propertyNames())
+                .addRepeatedOption("--keep-maximum", request.scope().keptMaximums())
                 .addOptions(withNetworkFlag(Map.of()))
                 .toString();
     }

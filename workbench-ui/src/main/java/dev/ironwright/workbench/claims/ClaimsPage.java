@@ -31,12 +31,14 @@ public final class ClaimsPage extends StackPane {
     /// @param openTrace shows a trace
     /// @param inductionTabContent the content of the second tab
     /// @param lemmasTabContent the content of the third tab
+    /// @param proofTabContent the content of the fourth tab
     /// @param buttons the buttons above the table
     public ClaimsPage(
             ClaimsPageViewModel model,
             Consumer<DisplayedTrace> openTrace,
             Node inductionTabContent,
             Node lemmasTabContent,
+            Node proofTabContent,
             Button... buttons) {
         this.model = model;
         table = new ClaimsTable(model);
@@ -55,7 +57,8 @@ public final class ClaimsPage extends StackPane {
                 new TabPane(
                         new Tab("Why", new ExplanationView(model, openTrace)),
                         new Tab("Induction", inductionTabContent),
-                        new Tab("Lemmas", lemmasTabContent));
+                        new Tab("Lemmas", lemmasTabContent),
+                        new Tab("Proof", proofTabContent));
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.getStyleClass().addAll("state-tabs", "claim-tabs");
         tabs.setMinWidth(320);

@@ -35,6 +35,7 @@ public final class ClaimsPageViewModel {
     private final ClaimSearch claimSearch;
     private final InductionViewModel induction;
     private final InferenceViewModel inference;
+    private final ProofViewModel proof;
     private final ReadOnlyObjectWrapper<List<ClaimRow>> rows =
             new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<Optional<String>> selectedClaimName =
@@ -71,6 +72,7 @@ public final class ClaimsPageViewModel {
         claimSearch = new ClaimSearch(services.modelChecker(), threads);
         induction = new InductionViewModel(threads);
         inference = new InferenceViewModel(threads);
+        proof = new ProofViewModel(threads);
         statusText =
                 Bindings.createStringBinding(
                         this::computeStatusText, runningTask, claimSearch.progressProperty());
@@ -115,6 +117,10 @@ public final class ClaimsPageViewModel {
         return inference;
     }
 
+    public ProofViewModel proof() {
+        return proof;
+    }
+
     private static boolean hasFailed(ClaimRow row) {
         return row.finding().verdict().isFailure();
     }
@@ -140,6 +146,7 @@ public final class ClaimsPageViewModel {
         selectedClaimName.set(rows.get().stream().findFirst().map(ClaimRow::name));
         induction.showInvariants(model);
         inference.showInvariants(model);
+        proof.showClaims(model);
         updateExplanation();
     }
 
@@ -158,12 +165,14 @@ public final class ClaimsPageViewModel {
         rows.set(List.of());
         induction.clear();
         inference.clear();
+        proof.clear();
         selectedClaimName.set(Optional.empty());
         outdatedWarning.set("");
     }
 
     /// Warns that the source, bounds or options have changed since the claims were checked.
     public void markOutdated() {
+        proof.markOutdated();
         if (rows.get().stream().anyMatch(row -> row.finding().evidence().isPresent())) {
             outdatedWarning.set("These results predate your last changes. Check the claims again.");
         }

@@ -30,6 +30,7 @@ public final class HtmlManual {
                     "language-advanced",
                     "checking",
                     "analysis",
+                    "proofs",
                     "window",
                     "running",
                     "cluster-configuration",

@@ -35,6 +35,7 @@ public final class ClassPathOption {
                     "mutate",
                     "induct",
                     "infer",
+                    "prove",
                     "trace",
                     "states",
                     "reduce",

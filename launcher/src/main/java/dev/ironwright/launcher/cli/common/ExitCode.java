@@ -13,18 +13,18 @@ public enum ExitCode {
     VIOLATED(12, "safety violation: a claim is false in a reachable state or step"),
     NOT_LIVE(13, "liveness violation or broken proof chain"),
     UNREFINED(15, "refinement violation: the specification does not allow a step"),
-    NOT_INDUCTIVE(16, "the invariants are not inductive, or do not imply the property"),
+    NOT_INDUCTIVE(16, "the invariants are not inductive, or a proof has a counterexample"),
     DIFFERS(17, "generated code, a trace, a log or a scenario does not match the model"),
     UNREACHED(18, "a goal is unreachable"),
     UNEXPECTED(19, "the verdict does not match --expect"),
     STEP_FAILED(75, "an action or claim of the model failed at run time"),
     LIMIT(
             78,
-            "inconclusive: limit reached, no bug found by simulation, or unanswered"
-                    + " scenario question"),
+            "inconclusive: limit reached, proof undecided, no bug found by simulation, or"
+                    + " open question"),
     INTERRUPTED(130, "interrupted"),
     MODEL(150, "the model does not compile or is invalid"),
-    OPTIONS(151, "invalid option, bound or input file, or model not found"),
+    OPTIONS(151, "invalid option, bound or input file; model not found or not supported"),
     SYSTEM(153, "out of memory, I/O error, no display, or internal error");
 
     private final int number;

@@ -24,9 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /// Installs each package outside the checkout, and uses it as the manual describes.
 @Tag("long") // because it builds everything anew
@@ -136,6 +139,24 @@ class PackagesTest {
         var output = maven(movedProject, System.getProperty("java.home"), "test");
         assertTrue(output.contains("Tests run: 2, Failures: 0, Errors: 0"), output);
         assertFalse(output.contains("[WARNING]"), output);
+    }
+
+    @Test
+    void packageProvesAModelWithOnlyItsOwnZ3Library() throws Exception {
+        var output = run(installFolder(), Map.of(), install(), "prove", "lock");
+        assertTrue(output.contains("Proved: "), output);
+        var nativeLibraries = new ArrayList<String>();
+        try (var files = Files.walk(installFolder().resolve("ironwright/app"))) {
+            for (var jarFile : files.filter(it -> it.toString().endsWith(".jar")).toList()) {
+                try (var jar = new ZipFile(jarFile.toFile())) {
+                    jar.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.contains("/libz3."))
+                            .forEach(nativeLibraries::add);
+                }
+            }
+        }
+        assertEquals(1, nativeLibraries.size(), nativeLibraries::toString);
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Builds the report of an induction check: a matrix of invariants and actions, and the
 /// counterexamples to induction.
@@ -47,6 +48,28 @@ public record InductionDocument(InductionReport inductionReport) {
         inductionReport
                 .consecutionResults()
                 .forEach(consecution -> addCounterexample(consecution, out));
+        addImplicationCounterexamples(out);
+        return out.build(List.of(verdictSentence()));
+    }
+
+    /// Adds the failures in initial states and the counterexample of one action, preferably one
+    /// that the predicate accepts. If no action fails, adds those of the implications.
+    public void addOneCounterexample(Predicate<Consecution> isPreferred, DocumentBuilder out) {
+        addInitiationFailures(out);
+        var brokenConsecutions =
+                inductionReport.consecutionResults().stream()
+                        .filter(it -> it.outcome() instanceof ObligationOutcome.Broken)
+                        .toList();
+        brokenConsecutions.stream()
+                .filter(isPreferred)
+                .findFirst()
+                .or(() -> brokenConsecutions.stream().findFirst())
+                .ifPresentOrElse(
+                        consecution -> addCounterexample(consecution, out),
+                        () -> addImplicationCounterexamples(out));
+    }
+
+    private void addImplicationCounterexamples(DocumentBuilder out) {
         for (var implication : inductionReport.implications()) {
             if (implication.outcome() instanceof ObligationOutcome.Broken(var counterexample)) {
                 addCounterexample(
@@ -56,7 +79,6 @@ public record InductionDocument(InductionReport inductionReport) {
                         out);
             }
         }
-        return out.build(List.of(verdictSentence()));
     }
 
     /// Returns the report without the matrix and its counterexamples.
@@ -179,6 +201,10 @@ public record InductionDocument(InductionReport inductionReport) {
                                 reason.replaceFirst("\\.$", "")
                                         + ". Undecided: "
                                         + String.join("; ", undecidedChecks)));
+        addInitiationFailures(out);
+    }
+
+    private void addInitiationFailures(DocumentBuilder out) {
         for (var checkResult : inductionReport.initiationResults()) {
             checkResult
                     .failure()

@@ -163,7 +163,8 @@ public final class ModelSizes {
                                 case List<?> list when !list.isEmpty() ->
                                         List.of(
                                                 list.reversed(),
-                                                Values.append(list, list.getLast()));
+                                                Values.append(
+                                                        List.<Object>copyOf(list), list.getLast()));
                                 default -> List.of();
                             };
                     return alternatives.stream()

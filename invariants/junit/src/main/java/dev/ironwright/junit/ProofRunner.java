@@ -1,0 +1,61 @@
+package dev.ironwright.junit;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.loader.Loaded;
+
+import org.opentest4j.AssertionFailedError;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Runs a [ProtocolProof]. Only this class uses the module's optional dependencies.
+record ProofRunner(
+        List<String> propertyNames,
+        List<String> keptMaximums,
+        Map<String, String> fixedBounds,
+        Optional<Network> network,
+        int seed,
+        Optional<Duration> timeLimit) {
+
+    void assertVerdict(String expectedVerdictText, Loaded loadedModel) {
+        var expectedVerdict = ExpectedProofVerdict.parse(expectedVerdictText);
+        var report = new ProofAttempt(loadedModel, createRequest()).run(new Control(), _ -> {});
+        var document = new ProofDocument(report, loadedModel.sources());
+        if (expectedVerdict.isMetBy(report.outcome())) {
+            System.err.println(loadedModel.name() + ": " + document.verdictSentence());
+            return;
+        }
+        // The verdict comes first, because test reports often show only one line.
+        var lines = new ArrayList<String>();
+        lines.add(document.verdictSentence().toString());
+        lines.add(expectedVerdict.describeMismatch(report.outcome()));
+        lines.add("");
+        for (var block : document.fullReport().body()) {
+            lines.addAll(DocumentTextRenderer.UNCOLOURED.renderLines(block));
+        }
+        throw new AssertionFailedError(
+                String.join("\n", lines).stripTrailing(),
+                expectedVerdictText,
+                report.outcome().label());
+    }
+
+    private ProofRequest createRequest() {
+        var request =
+                ProofRequest.DEFAULT
+                        .withProperties(propertyNames)
+                        .withKeptMaximums(keptMaximums)
+                        .withFixedBounds(fixedBounds)
+                        .withSeed(seed)
+                        .withTimeLimit(timeLimit.orElse(ProofRequest.DEFAULT.timeLimit()));
+        return network.map(request::withNetwork).orElse(request);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.ironwright.junit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.junit.turnstile.Turnstile;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.opentest4j.AssertionFailedError;
+
+import java.lang.reflect.InvocationTargetException;
+import java.net.URL;
+import java.net.URLClassLoader;
+
+/// Tests proofs as JUnit assertions.
+class ProtocolProofTest {
+
+    @Tag("integration")
+    @Test
+    void claimThatNeedsAMaximumIsProvedOnlyIfTheMaximumIsKept() {
+        ProtocolProof.of(Turnstile.class).keepMaximum("limit").run();
+        ProtocolProof.of(Turnstile.class).property("NeverNegative").seed(1).run();
+
+        var failure =
+                assertThrows(
+                        AssertionFailedError.class,
+                        () -> ProtocolProof.assertProved(Turnstile.class));
+        assertTrue(
+                failure.getMessage().contains("Enter preserves WithinCapacity"),
+                failure::getMessage);
+    }
+
+    @Tag("integration")
+    @Test
+    void seededBugFailsWithItsCounterexampleUnlessItIsExpected() {
+        var proof = ProtocolProof.of(Ticket.class).variant("keeps-it");
+        var failure = assertThrows(AssertionFailedError.class, proof::run);
+        assertTrue(failure.getMessage().startsWith("Violated: OneTicket"), failure::getMessage);
+        assertTrue(failure.getMessage().contains("HandOn"), failure::getMessage);
+        assertEquals("violated", failure.getActual().getValue());
+
+        proof.expect("violated:OneTicket").run();
+    }
+
+    @Test
+    void missingProverIsReportedWithTheDependencyToAdd() throws Exception {
+        try (var classLoader = new ClassLoaderWithoutProver()) {
+            var assertProved =
+                    classLoader
+                            .loadClass(ProtocolProof.class.getName())
+                            .getMethod("assertProved", Class.class);
+            var cause =
+                    assertThrows(
+                                    InvocationTargetException.class,
+                                    () -> assertProved.invoke(null, Ticket.class))
+                            .getCause();
+            assertInstanceOf(IllegalStateException.class, cause);
+            assertTrue(cause.getMessage().contains("dev.ironwright:ironwright-operations"));
+        }
+    }
+
+    /// Loads this module's classes again, and hides its optional dependencies from them.
+    private static final class ClassLoaderWithoutProver extends URLClassLoader {
+        ClassLoaderWithoutProver() {
+            super(
+                    new URL[] {
+                        ProtocolProof.class.getProtectionDomain().getCodeSource().getLocation()
+                    },
+                    ProtocolProof.class.getClassLoader());
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (name.contains(".internal.prove.") || name.contains(".invariants.prover.")) {
+                throw new ClassNotFoundException(name);
+            }
+            return name.startsWith("dev.ironwright.junit.")
+                    ? findClass(name)
+                    : super.loadClass(name, resolve);
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/// A protocol for the tests of proofs.
+package dev.ironwright.junit.turnstile;

@@ -1,0 +1,62 @@
+package dev.ironwright.invariants.internal.prove;
+
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.prover.ProofOutcome;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The value of `prove --expect`: a verdict and, optionally, the claim that must fail.
+public record ExpectedProofVerdict(String verdictLabel, Optional<String> failingClaimName) {
+
+    public static final List<String> VERDICT_LABELS =
+            List.of("proved", "violated", "not-inductive", "unknown", "unsupported");
+
+    private static final Set<String> LABELS_WITH_CLAIM = Set.of("violated", "not-inductive");
+
+    /// Parses a verdict such as `proved` or `violated:Agreement`.
+    ///
+    /// @throws OptionException if the text is not a verdict
+    public static ExpectedProofVerdict parse(String text) {
+        var labelAndClaim = text.split(":", 2);
+        boolean namesClaim = labelAndClaim.length == 2;
+        if (!(namesClaim ? LABELS_WITH_CLAIM : VERDICT_LABELS).contains(labelAndClaim[0])) {
+            throw OptionException.invalidValue(
+                    "--expect",
+                    text,
+                    "proved, violated[:CLAIM], not-inductive[:CLAIM], unknown or unsupported");
+        }
+        return new ExpectedProofVerdict(
+                labelAndClaim[0], namesClaim ? Optional.of(labelAndClaim[1]) : Optional.empty());
+    }
+
+    public boolean isMetBy(ProofOutcome outcome) {
+        return verdictLabel.equals(outcome.label())
+                && failingClaimName.map(failingClaimNames(outcome)::contains).orElse(true);
+    }
+
+    /// Returns the sentence that reports an outcome other than the expected one.
+    public String describeMismatch(ProofOutcome outcome) {
+        var failingNames = failingClaimNames(outcome);
+        return "Expected the verdict %s, but found %s."
+                .formatted(
+                        verdictLabel + failingClaimName.map(name -> ":" + name).orElse(""),
+                        outcome.label()
+                                + (failingNames.isEmpty()
+                                        ? ""
+                                        : ":" + String.join(",", failingNames)));
+    }
+
+    private static List<String> failingClaimNames(ProofOutcome outcome) {
+        return switch (outcome) {
+            case ProofOutcome.Violated(var _, var search)
+                    when search.verdict() instanceof Verdict.Violated violation ->
+                    List.of(violation.property());
+            case ProofOutcome.NotInductive(var _, var induction) ->
+                    induction.brokenClaimNames().stream().sorted().toList();
+            default -> List.of();
+        };
+    }
+}

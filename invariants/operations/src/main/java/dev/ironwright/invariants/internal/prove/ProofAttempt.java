@@ -1,0 +1,77 @@
+package dev.ironwright.invariants.internal.prove;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.prover.Prover;
+import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.BoundsType;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Model;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// A validated request to prove a model's safety claims for all values of its bounds.
+public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
+
+    private static final Set<ClaimKind> SAFETY_KINDS =
+            Set.of(ClaimKind.INVARIANT, ClaimKind.STEP_INVARIANT, ClaimKind.REFINEMENT);
+
+    /// Validates the request.
+    ///
+    /// @throws IllegalArgumentException if the model has no safety claims, or lacks a claim or
+    ///     maximum that the request names
+    public ProofAttempt {
+        var claimNames = safetyClaimNames(loadedModel.model());
+        if (claimNames.isEmpty()) {
+            throw new IllegalArgumentException(
+                    loadedModel.name()
+                            + " has no safety claims to prove; add an invariant or a refinement");
+        }
+        requireKnownNames("safety claim", request.propertyNames(), claimNames);
+        requireKnownNames(
+                "bound with a @Range maximum",
+                request.scope().keptMaximums(),
+                boundsWithMaximum(loadedModel.model()).stream()
+                        .map(BoundsType.Bound::name)
+                        .toList());
+    }
+
+    /// Returns the names of the claims that a proof can cover.
+    public static List<String> safetyClaimNames(Model model) {
+        return model.claims().stream()
+                .filter(claim -> SAFETY_KINDS.contains(ClaimKind.of(claim)))
+                .map(ClaimType::name)
+                .toList();
+    }
+
+    /// Returns the bounds that have a `@Range` maximum, which a proof may assume on request.
+    public static List<BoundsType.Bound> boundsWithMaximum(Model model) {
+        return model.bounds().bounds().stream()
+                .filter(bound -> bound.max() < Integer.MAX_VALUE)
+                .toList();
+    }
+
+    private static void requireKnownNames(
+            String noun, List<String> requestedNames, List<String> knownNames) {
+        for (var name : requestedNames) {
+            if (!knownNames.contains(name)) {
+                throw new IllegalArgumentException(
+                        "%s is not a %s; %s"
+                                .formatted(
+                                        name,
+                                        noun,
+                                        knownNames.isEmpty()
+                                                ? "the model has none"
+                                                : "choose from " + String.join(", ", knownNames)));
+            }
+        }
+    }
+
+    public ProofReport run(Control control, Consumer<String> progressListener) {
+        return Prover.prove(loadedModel, request, control, progressListener);
+    }
+}

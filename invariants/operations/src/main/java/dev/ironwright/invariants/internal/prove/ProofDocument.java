@@ -1,0 +1,220 @@
+package dev.ironwright.invariants.internal.prove;
+
+import static dev.ironwright.invariants.report.TextFormat.formatCount;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.invariants.internal.induct.InductionDocument;
+import dev.ironwright.invariants.prover.OpenObligation;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.document.CounterexampleWriter;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Builds the report of a proof: its scope and assumptions, or the reason why it failed.
+public record ProofDocument(ProofReport proofReport, Sources sources) {
+
+    public ReportDocument fullReport() {
+        var out = new DocumentBuilder();
+        switch (proofReport.outcome()) {
+            case ProofOutcome.Proved _ -> addProof(out);
+            case ProofOutcome.Violated(var obligation, var search) -> {
+                addOpenObligation(obligation, out);
+                new CounterexampleWriter(search.instance(), sources, out)
+                        .addCounterexample(search, false);
+            }
+            case ProofOutcome.NotInductive(var obligation, var induction) -> {
+                addOpenObligation(obligation, out);
+                addCounterexampleToInduction(obligation, induction, out);
+            }
+            case ProofOutcome.Undecided undecided -> addUndecided(undecided, out);
+            case ProofOutcome.Unsupported _ ->
+                    unsupportedLocation()
+                            .map(span -> span.file().lines().get(span.firstLine() - 1).strip())
+                            .ifPresent(out::addCode);
+            case ProofOutcome.SolverUnavailable(var reason) -> out.addText(reason);
+        }
+        return out.build(List.of(verdictSentence()));
+    }
+
+    /// Returns the line that the prover could not translate, if there is one.
+    public Optional<Span> unsupportedLocation() {
+        if (!(proofReport.outcome()
+                instanceof ProofOutcome.Unsupported(var _, var fileName, int line, var _))) {
+            return Optional.empty();
+        }
+        var files = sources.files();
+        return files.stream()
+                .filter(file -> file.name().equals(fileName))
+                .findFirst()
+                .or(() -> files.stream().filter(it -> it.simpleName().equals(fileName)).findFirst())
+                .filter(file -> line >= 1 && line <= file.lines().size())
+                .map(file -> new Span(file, line, line));
+    }
+
+    private void addProof(DocumentBuilder out) {
+        out.addHeading("Proved claims");
+        out.addItems("", proofReport.provedClaims());
+        if (!proofReport.generatedInvariants().isEmpty()) {
+            out.addHeading("Generated invariants, also proved");
+            out.addItems("", proofReport.generatedInvariants());
+        }
+        if (!proofReport.omittedClaims().isEmpty()) {
+            out.addHeading("Not covered by this proof");
+            proofReport
+                    .omittedClaims()
+                    .forEach((claimName, reason) -> out.addText(claimName + ": " + reason));
+        }
+        if (!proofReport.assumptions().isEmpty()) {
+            out.addHeading("Assumptions");
+            proofReport.assumptions().forEach(out::addText);
+        }
+        out.addHeading("Trusted");
+        out.addText(
+                "The proof relies on " + TextFormat.joinWithAnd(ProofReport.TRUSTED_PARTS) + ".");
+        var statistics = proofReport.statistics();
+        var validatedBounds =
+                statistics.validatedBounds().stream().filter(it -> !it.isEmpty()).toList();
+        out.addText(
+                "The translation agreed with the compiled model in %s%s."
+                        .formatted(
+                                formatCount(statistics.comparisonCount(), "comparison"),
+                                validatedBounds.isEmpty()
+                                        ? ""
+                                        : ", at " + String.join("; ", validatedBounds)));
+        out.addGap();
+        out.addItems(
+                "",
+                List.of(
+                        formatCount(statistics.obligationCount(), "obligation"),
+                        formatCount(statistics.solverCallCount(), "solver call"),
+                        TextFormat.formatDuration(statistics.elapsed())));
+    }
+
+    private static void addOpenObligation(OpenObligation obligation, DocumentBuilder out) {
+        out.addText(Severity.BAD, 1, "Could not prove that " + obligation.description() + ".");
+    }
+
+    private static void addCounterexampleToInduction(
+            OpenObligation obligation, InductionReport induction, DocumentBuilder out) {
+        new InductionDocument(induction)
+                .addOneCounterexample(
+                        consecution ->
+                                obligation.equals(
+                                        new OpenObligation(
+                                                Optional.of(consecution.invariantName()),
+                                                Optional.of(consecution.actionName()))),
+                        out);
+    }
+
+    private static void addUndecided(ProofOutcome.Undecided undecided, DocumentBuilder out) {
+        if (undecided.cause() != ProofOutcome.Undecided.Cause.SOLVER) {
+            undecided.obligation().ifPresent(obligation -> addOpenObligation(obligation, out));
+        }
+        if (!undecided.searchedInstances().isEmpty()) {
+            var searchedBounds =
+                    undecided.searchedInstances().stream()
+                            .map(ProofDocument::formatBounds)
+                            .filter(bounds -> !bounds.isEmpty())
+                            .distinct()
+                            .toList();
+            out.addText(
+                    "No counterexample was found"
+                            + (searchedBounds.isEmpty() ? "." : " at these bounds:"));
+            searchedBounds.forEach(out::addDetail);
+        }
+    }
+
+    public Sentence verdictSentence() {
+        return switch (proofReport.outcome()) {
+            case ProofOutcome.Proved _ -> Sentence.good("Proved: ", describeProof());
+            case ProofOutcome.Violated(var _, var search) -> describeViolation(search);
+            case ProofOutcome.NotInductive(var _, var induction) ->
+                    Sentence.bad(
+                            "Not inductive: ",
+                            "there is a counterexample to induction%s. The claims may still be"
+                                            .formatted(boundsPhrase(induction.instance()))
+                                    + " true. Add lemmas, such as those that infer finds.");
+            case ProofOutcome.Undecided undecided ->
+                    Sentence.caution("Unknown: ", describeUndecided(undecided));
+            case ProofOutcome.Unsupported(var construct, var fileName, int line, var remedy) ->
+                    Sentence.caution(
+                            "Unsupported: ",
+                            "%s: prove does not support %s.%s"
+                                    .formatted(
+                                            unsupportedLocation()
+                                                            .map(span -> span.file().name())
+                                                            .orElse(fileName)
+                                                    + (line > 0 ? ":" + line : ""),
+                                            construct,
+                                            remedy.map(text -> " " + text).orElse("")));
+            case ProofOutcome.SolverUnavailable _ ->
+                    Sentence.bad(
+                            "Error: ",
+                            "the Z3 solver cannot be loaded, so nothing was proved. Z3 needs"
+                                    + " Linux with glibc 2.34, macOS, or Windows on x86-64, and a"
+                                    + " temporary folder from which libraries can be loaded.");
+        };
+    }
+
+    private String describeProof() {
+        var claimNames = proofReport.provedClaims();
+        var parameters = proofReport.parameters();
+        int omittedCount = proofReport.omittedClaims().size();
+        return "%s in all executions%s%s.%s"
+                .formatted(
+                        claimNames.size() == 1
+                                ? claimNames.getFirst() + " holds"
+                                : claimNames.size() + " claims hold",
+                        parameters.isEmpty() ? "" : " with " + TextFormat.joinWithAnd(parameters),
+                        proofReport.assumptions().isEmpty() ? "" : ", under the listed assumptions",
+                        omittedCount == 0
+                                ? ""
+                                : " The proof does not cover %s."
+                                        .formatted(formatCount(omittedCount, "other claim")));
+    }
+
+    private static Sentence describeViolation(Report search) {
+        var headline = new VerdictSentence(search).headline();
+        return Sentence.bad(
+                headline.openingWords(),
+                headline.text().replaceFirst("\\.$", "") + boundsPhrase(search.instance()) + ".");
+    }
+
+    private static String describeUndecided(ProofOutcome.Undecided undecided) {
+        return switch (undecided.cause()) {
+            case SOLVER ->
+                    "the solver could not prove %s. The claims may be false at other bounds, or"
+                                    .formatted(
+                                            undecided
+                                                    .obligation()
+                                                    .map(it -> "that " + it.description())
+                                                    .orElse("the claims"))
+                            + " need more lemmas. Try infer at larger bounds, or another --seed.";
+            case TIME_LIMIT ->
+                    "the time limit expired, so nothing was proved. Increase --max-time.";
+            case CANCELLED -> "the proof was cancelled, so nothing was proved.";
+        };
+    }
+
+    private static String boundsPhrase(Instance instance) {
+        var boundsText = formatBounds(instance);
+        return boundsText.isEmpty() ? "" : " at " + boundsText;
+    }
+
+    private static String formatBounds(Instance instance) {
+        return ModelDescriptions.formatBounds(ModelDescriptions.boundValues(instance));
+    }
+}

@@ -1,0 +1,209 @@
+package dev.ironwright.launcher.cli.analysis;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.options.CommandLineBuilder;
+import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.launcher.cli.common.Command;
+import dev.ironwright.launcher.cli.common.CommandFailure;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.ModelChoice;
+import dev.ironwright.launcher.cli.common.OptionSpecs;
+import dev.ironwright.launcher.cli.common.OutputFormat;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.common.TerminalRunner;
+import dev.ironwright.launcher.cli.common.TimeLimit;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.Json;
+import dev.ironwright.launcher.json.ProofJson;
+import dev.ironwright.protocols.loader.Loaded;
+
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// The `prove` command, which proves safety claims for all values of a model's bounds.
+public final class ProveCommand implements Command {
+
+    @Override
+    public CommandSpec commandSpec() {
+        return OptionSpecs.commandSpec(
+                        "Proves invariants and refinements for any number of hosts and all values"
+                                + " of the bounds.",
+                        OptionSpecs.listOf(
+                                OptionSpecs.repeatableOption(
+                                        "--property",
+                                        "NAME",
+                                        "a claim to prove; the other invariants serve as lemmas",
+                                        "(may be repeated; default: all safety claims)"),
+                                OptionSpecs.repeatableOption(
+                                        "--keep-maximum",
+                                        "NAME",
+                                        "assumes the @Range maximum of a bound",
+                                        "(may be repeated; default: no maximum is assumed)"),
+                                OptionSpecs.repeatableOption(
+                                        "--set",
+                                        "NAME=VALUE",
+                                        "restricts the proof to one value of a bound"),
+                                OptionSpecs.networkOption(),
+                                OptionSpecs.valueOption(
+                                        "--seed", "N", "the solver's random seed (default: 0)"),
+                                OptionSpecs.valueOption(
+                                        "--max-time",
+                                        "TIME",
+                                        "time limit, such as 60s (default: 10m)"),
+                                OptionSpecs.valueOption(
+                                        "--emit",
+                                        "DIR",
+                                        "writes the proof obligations as SMT-LIB files"),
+                                OptionSpecs.choiceOption(
+                                        "--expect",
+                                        ExpectedProofVerdict.VERDICT_LABELS,
+                                        "exits with status 0 if this is the verdict, otherwise 19;",
+                                        "violated:NAME and not-inductive:NAME also name the claim"),
+                                OptionSpecs.formatOption()),
+                        List.of(
+                                "prove lock",
+                                "prove paxos-proof --property Agreement --emit obligations"))
+                .addPositional(OptionSpecs.modelParameter());
+    }
+
+    @Override
+    public ExitCode run(ParsedOptions options, Console console) {
+        var modelChoice = ModelChoice.of(options).withProperties(List.of());
+        var request = parseRequest(options, modelChoice);
+        var expectedVerdict = options.stringValue("--expect").map(ExpectedProofVerdict::parse);
+        boolean isJsonOutput = options.outputFormat() == OutputFormat.JSON;
+        var timeLimit = new TimeLimit(request.timeLimit());
+        var loadedModel = timeLimit.loadWithinLimit(modelChoice::load).compiledModel();
+        var attempt = createAttempt(loadedModel, request.withTimeLimit(timeLimit.timeLeft()));
+        if (!isJsonOutput) {
+            printHeader(modelChoice, options, console);
+        }
+        var control = new Control();
+        var report =
+                TerminalRunner.run(
+                        console,
+                        control,
+                        progressLine ->
+                                attempt.run(control, text -> progressLine.print(() -> text)));
+        var document = new ProofDocument(report, loadedModel.sources());
+        if (isJsonOutput) {
+            console.print(Json.serialize(ProofJson.of(modelChoice.modelName(), document)));
+        } else {
+            printReport(document, console);
+        }
+        return exitCode(report.outcome(), expectedVerdict, console);
+    }
+
+    private static ProofRequest parseRequest(ParsedOptions options, ModelChoice modelChoice) {
+        var request =
+                ProofRequest.DEFAULT
+                        .withProperties(options.allValues("--property"))
+                        .withKeptMaximums(options.allValues("--keep-maximum"))
+                        .withFixedBounds(modelChoice.boundSettings());
+        request = modelChoice.networkOverride().map(request::withNetwork).orElse(request);
+        request = options.durationValue("--max-time").map(request::withTimeLimit).orElse(request);
+        request =
+                options.longValue("--seed")
+                        .map(ProveCommand::toSolverSeed)
+                        .map(request::withSeed)
+                        .orElse(request);
+        return options.stringValue("--emit")
+                .map(ProveCommand::parseEmitDirectory)
+                .map(request::withEmitDirectory)
+                .orElse(request);
+    }
+
+    private static int toSolverSeed(long seed) {
+        if (seed < 0 || seed > Integer.MAX_VALUE) {
+            throw OptionException.invalidValue(
+                    "--seed", Long.toString(seed), "a number from 0 to " + Integer.MAX_VALUE);
+        }
+        return (int) seed;
+    }
+
+    private static Path parseEmitDirectory(String directoryName) {
+        var directory = Path.of(directoryName);
+        if (directoryName.isEmpty() || (Files.exists(directory) && !Files.isDirectory(directory))) {
+            throw OptionException.invalidValue("--emit", directoryName, "a folder");
+        }
+        return directory;
+    }
+
+    private static ProofAttempt createAttempt(Loaded loadedModel, ProofRequest request) {
+        try {
+            return new ProofAttempt(loadedModel, request);
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usageError(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void printHeader(
+            ModelChoice modelChoice, ParsedOptions options, Console console) {
+        var rerunCommand =
+                new CommandLineBuilder("prove")
+                        .addArgument(modelChoice.modelName())
+                        .addClassPath(modelChoice.classPath())
+                        .addBoundSettings(modelChoice.boundSettings());
+        for (var option :
+                List.of("--property", "--keep-maximum", "--network", "--seed", "--max-time")) {
+            rerunCommand.addRepeatedOption(option, options.allValues(option));
+        }
+        var style = console.outStyle();
+        console.print(
+                List.of(
+                        style.bold(modelChoice.modelName()),
+                        "  " + style.dim("rerun: ") + rerunCommand,
+                        ""));
+        console.out().flush();
+    }
+
+    /// Prints the report, on standard error if the proof could not be attempted.
+    private static void printReport(ProofDocument document, Console console) {
+        switch (document.proofReport().outcome()) {
+            case ProofOutcome.Unsupported _, ProofOutcome.SolverUnavailable _ ->
+                    console.printErr(
+                            DocumentTextRenderer.UNCOLOURED.renderLines(document.fullReport()));
+            default ->
+                    console.print(
+                            new DocumentTextRenderer(console.outStyle())
+                                    .renderLines(document.fullReport()));
+        }
+    }
+
+    private static ExitCode exitCode(
+            ProofOutcome outcome, Optional<ExpectedProofVerdict> expectedVerdict, Console console) {
+        var exitCode =
+                switch (outcome) {
+                    case ProofOutcome.Proved _ -> ExitCode.OK;
+                    case ProofOutcome.Violated _, ProofOutcome.NotInductive _ ->
+                            ExitCode.NOT_INDUCTIVE;
+                    case ProofOutcome.Undecided(var cause, var _, var _) ->
+                            cause == ProofOutcome.Undecided.Cause.CANCELLED
+                                    ? ExitCode.INTERRUPTED
+                                    : ExitCode.LIMIT;
+                    case ProofOutcome.Unsupported _ -> ExitCode.OPTIONS;
+                    case ProofOutcome.SolverUnavailable _ -> ExitCode.SYSTEM;
+                };
+        if (expectedVerdict.isEmpty()
+                || exitCode == ExitCode.INTERRUPTED
+                || exitCode == ExitCode.SYSTEM) {
+            return exitCode;
+        }
+        if (expectedVerdict.get().isMetBy(outcome)) {
+            return ExitCode.OK;
+        }
+        console.printErr(LineWrapper.wrap(expectedVerdict.get().describeMismatch(outcome), "  "));
+        return ExitCode.UNEXPECTED;
+    }
+}

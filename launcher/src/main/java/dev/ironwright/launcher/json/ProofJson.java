@@ -1,0 +1,141 @@
+package dev.ironwright.launcher.json;
+
+import com.google.gson.JsonObject;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.prover.OpenObligation;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.protocols.loader.Sources;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The output of `prove --format json`.
+public record ProofJson(
+        String model,
+        String verdict,
+        String message,
+        List<String> proved,
+        Map<String, String> omitted,
+        List<String> parameters,
+        List<String> assumptions,
+        List<String> generatedInvariants,
+        List<String> trusted,
+        FailureDetails failureDetails,
+        List<String> validatedAt,
+        int comparisons,
+        int obligations,
+        int solverCalls,
+        double seconds) {
+
+    /// The keys that explain a failed proof. Each is null unless it applies to the verdict.
+    record FailureDetails(
+            @Nullable ObligationJson openObligation,
+            @Nullable CounterexampleJson violation,
+            @Nullable InductionJson induction,
+            @Nullable UndecidedJson undecided,
+            @Nullable UnsupportedJson unsupported)
+            implements Json.InlinedSection {}
+
+    record ObligationJson(@Nullable String claim, @Nullable String action) {
+        static ObligationJson of(OpenObligation obligation) {
+            return new ObligationJson(
+                    obligation.claimName().orElse(null), obligation.actionName().orElse(null));
+        }
+    }
+
+    record CounterexampleJson(
+            JsonObject bounds,
+            VerdictJson.ClaimSubject subject,
+            @Nullable JsonObject trace,
+            Optional<ErrorJson> error) {
+
+        static CounterexampleJson of(String modelName, Report search, Sources sources) {
+            var verdict = search.verdict();
+            var instance = search.instance();
+            var subject = VerdictJson.ClaimSubject.of(verdict, instance);
+            var claimName = Objects.requireNonNullElse(subject.property(), "");
+            return new CounterexampleJson(
+                    ModelJsonEncoder.encodeBounds(instance),
+                    subject,
+                    verdict.counterexample()
+                            .map(trace ->
+                                    ModelJsonEncoder.encodeTrace(
+                                            modelName, instance, verdict.label(), trace, claimName))
+                            .orElse(null),
+                    ErrorJson.of(verdict, sources));
+        }
+    }
+
+    record UndecidedJson(String cause, List<JsonObject> searchedBounds) {
+        static UndecidedJson of(ProofOutcome.Undecided undecided) {
+            return new UndecidedJson(
+                    Json.kebabCaseName(undecided.cause()),
+                    Json.mapToList(undecided.searchedInstances(), ModelJsonEncoder::encodeBounds));
+        }
+    }
+
+    record UnsupportedJson(
+            String construct, String file, @Nullable Integer line, @Nullable String remedy) {
+
+        static UnsupportedJson of(ProofOutcome.Unsupported unsupported, ProofDocument document) {
+            return new UnsupportedJson(
+                    unsupported.construct(),
+                    document.unsupportedLocation()
+                            .map(span -> span.file().name())
+                            .orElse(unsupported.file()),
+                    unsupported.line() > 0 ? unsupported.line() : null,
+                    unsupported.remedy().orElse(null));
+        }
+    }
+
+    public static ProofJson of(String modelName, ProofDocument document) {
+        var report = document.proofReport();
+        var statistics = report.statistics();
+        return new ProofJson(
+                modelName,
+                report.outcome().label(),
+                document.verdictSentence().toString(),
+                report.provedClaims(),
+                report.omittedClaims(),
+                report.parameters(),
+                report.assumptions(),
+                report.generatedInvariants(),
+                ProofReport.TRUSTED_PARTS,
+                failureDetails(modelName, document),
+                statistics.validatedBounds(),
+                statistics.comparisonCount(),
+                statistics.obligationCount(),
+                statistics.solverCallCount(),
+                Json.toSeconds(statistics.elapsed()));
+    }
+
+    private static FailureDetails failureDetails(String modelName, ProofDocument document) {
+        var outcome = document.proofReport().outcome();
+        Optional<OpenObligation> openObligation =
+                switch (outcome) {
+                    case ProofOutcome.Violated it -> Optional.of(it.obligation());
+                    case ProofOutcome.NotInductive it -> Optional.of(it.obligation());
+                    case ProofOutcome.Undecided it -> it.obligation();
+                    default -> Optional.empty();
+                };
+        return new FailureDetails(
+                openObligation.map(ObligationJson::of).orElse(null),
+                outcome instanceof ProofOutcome.Violated it
+                        ? CounterexampleJson.of(modelName, it.search(), document.sources())
+                        : null,
+                outcome instanceof ProofOutcome.NotInductive it
+                        ? InductionJson.of(modelName, it.induction())
+                        : null,
+                outcome instanceof ProofOutcome.Undecided it ? UndecidedJson.of(it) : null,
+                outcome instanceof ProofOutcome.Unsupported it
+                        ? UnsupportedJson.of(it, document)
+                        : null);
+    }
+}

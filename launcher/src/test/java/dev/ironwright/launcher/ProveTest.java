@@ -1,0 +1,163 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Tests the options, output and exit codes of the `prove` command.
+@Tag("integration")
+class ProveTest {
+
+    /// `WithinCapacity` holds only up to the maximum of `limit`.
+    private static final String TURNSTILE =
+            """
+            import dev.ironwright.protocols.*;
+
+            public final class Turnstile implements Protocol<Turnstile.Bounds> {
+                record Bounds(@Default("2") @Range(min = 0, max = 3) int limit) {}
+
+                record Gate(int visitors) {}
+
+                public Setup setup(Bounds bounds) {
+                    return new Setup().hosts(Gate.class, 1, _ -> Outcome.to(new Gate(0)));
+                }
+
+                record Enter(Bounds bounds) implements HostAction<Gate> {
+                    public Outcome<Gate> step(Gate self, Local at) {
+                        if (self.visitors >= bounds.limit) return skip("is full");
+                        return to(new Gate(self.visitors + 1));
+                    }
+                }
+
+                record NeverNegative(At<Gate> gate) implements Invariant {
+                    public boolean holds() {
+                        return gate.state().visitors >= 0;
+                    }
+                }
+
+                record WithinCapacity(At<Gate> gate) implements Invariant {
+                    public boolean holds() {
+                        return gate.state().visitors <= 3;
+                    }
+                }
+            }
+            """;
+
+    @TempDir private Path folder;
+
+    private Run prove(String source, String options, String... furtherArguments)
+            throws IOException {
+        var modelFile = Files.writeString(folder.resolve("Turnstile.java"), source);
+        var arguments = new ArrayList<>(List.of("prove", modelFile.toString()));
+        arguments.addAll(List.of(options.split(" ")));
+        arguments.addAll(List.of(furtherArguments));
+        return Run.of(arguments.toArray(String[]::new));
+    }
+
+    @Test
+    void maximumIsAssumedOnlyOnRequestAndIsThenPartOfTheVerdict() throws IOException {
+        var unrestrictedRun = prove(TURNSTILE, "--seed 1");
+        assertTrue(List.of(16, 78).contains(unrestrictedRun.exit()), unrestrictedRun.toString());
+        assertTrue(
+                unrestrictedRun
+                        .out()
+                        .replaceAll("\\s+", " ")
+                        .contains("Enter preserves WithinCapacity"),
+                unrestrictedRun.out());
+
+        var restrictedRun = prove(TURNSTILE, "--keep-maximum limit");
+        assertEquals(0, restrictedRun.exit(), restrictedRun.toString());
+        assertTrue(
+                restrictedRun.verdict().matches("Proved: 2 claims hold .*limit <= 3.*"),
+                restrictedRun.verdict());
+    }
+
+    @Test
+    void fixedBoundIsPartOfTheVerdict() throws IOException {
+        var run = prove(TURNSTILE, "--set limit=1");
+        assertTrue(run.verdict().matches("Proved: .*limit ?=+ ?1.*"), run.toString());
+    }
+
+    @Test
+    void proofOfOnePropertyListsTheUnprovedClaimAndEmitsItsQueries() throws IOException {
+        var queryFolder = folder.resolve("new/queries");
+        var run =
+                prove(
+                        TURNSTILE,
+                        "--property NeverNegative --format json --emit",
+                        queryFolder.toString());
+        assertEquals(0, run.exit(), run.toString());
+        var json = run.json();
+        assertEquals("proved", json.get("verdict").getAsString());
+        assertEquals("[\"NeverNegative\"]", json.get("proved").toString());
+        assertTrue(json.getAsJsonObject("omitted").has("WithinCapacity"), run.out());
+        assertTrue(json.get("openObligation").isJsonNull());
+        try (var files = Files.list(queryFolder)) {
+            assertTrue(Files.readString(files.findFirst().orElseThrow()).contains("(check-sat"));
+        }
+    }
+
+    @Test
+    void violationBeyondTheDefaultBoundsHasATraceAndExitsWith16() throws IOException {
+        var source = TURNSTILE.replace(", max = 3", "");
+        var run = prove(source, "--format json");
+        assertEquals(16, run.exit(), run.toString());
+        assertEquals(
+                "{\"claim\":\"WithinCapacity\",\"action\":\"Enter\"}",
+                run.json().get("openObligation").toString());
+        var violation = run.json().getAsJsonObject("violation");
+        assertEquals("WithinCapacity", violation.get("property").getAsString());
+        assertEquals(5, violation.getAsJsonObject("trace").getAsJsonArray("states").size());
+        assertEquals(0, prove(source, "--expect violated:WithinCapacity").exit());
+        assertEquals(19, prove(source, "--expect proved").exit());
+    }
+
+    @Test
+    void unsupportedJavaIsReportedWithItsLineAndExitsWith151() throws IOException {
+        var source =
+                TURNSTILE.replace(
+                        "gate.state().visitors >= 0", "Math.sqrt(gate.state().visitors) >= 0");
+        var run = prove(source, "--seed 0");
+        assertEquals(151, run.exit(), run.toString());
+        assertTrue(
+                run.unwrappedErr().contains("Turnstile.java:21: prove does not support"),
+                run.err());
+        var jsonRun = prove(source, "--expect unsupported --format json");
+        assertEquals(0, jsonRun.exit());
+        assertEquals(21, jsonRun.json().getAsJsonObject("unsupported").get("line").getAsInt());
+    }
+
+    @Test
+    void expiredTimeLimitExitsWith78() throws IOException {
+        var run = prove(TURNSTILE, "--keep-maximum limit --max-time 1ms");
+        assertEquals(78, run.exit(), run.toString());
+        assertFalse(run.out().contains("Proved"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--property Enter, Enter is not a safety claim",
+        "--keep-maximum size, size is not a bound with a @Range maximum",
+        "--set size=1, size",
+        "--seed 4294967296, a number from 0 to",
+        "--expect holds, not-inductive",
+        "--emit pom.xml, expected a folder"
+    })
+    void invalidOptionIsAUsageError(String options, String expectedMessage) throws IOException {
+        var run = prove(TURNSTILE, options);
+        assertEquals(151, run.exit(), run.toString());
+        assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
+    }
+}

@@ -1,0 +1,161 @@
+package dev.ironwright.workbench.claims;
+
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.workbench.claims.InductionViewModel.Conjunct;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackgroundJob;
+import dev.ironwright.workbench.services.Threads;
+
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Proves the selected claims for all values of the bounds, in the background.
+public final class ProofViewModel {
+
+    private final Threads threads;
+    private final BackgroundJob<String> job;
+    private final ReadOnlyObjectWrapper<List<Conjunct>> claimChoices =
+            new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<MaximumChoice>> maximumChoices =
+            new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<State> state =
+            new ReadOnlyObjectWrapper<>(new State.Idle());
+    private final ReadOnlyBooleanWrapper isOutdated = new ReadOnlyBooleanWrapper();
+    private final BooleanBinding isBusy =
+            Bindings.createBooleanBinding(() -> state.get() instanceof State.Running, state);
+
+    /// A `@Range` maximum that the user can let the proof assume.
+    public record MaximumChoice(String boundName, long maximum, BooleanProperty isAssumed) {}
+
+    /// The status of the proof.
+    public sealed interface State {
+        /// No proof has been started.
+        record Idle() implements State {}
+
+        /// The proof is running.
+        record Running(String progressText) implements State {}
+
+        /// The prover has a verdict.
+        record Finished(ConfiguredModel subject, ProofDocument document) implements State {}
+
+        /// The prover could not run.
+        record Failed(String reason) implements State {}
+    }
+
+    public ProofViewModel(Threads threads) {
+        this.threads = threads;
+        job = new BackgroundJob<>(threads);
+    }
+
+    /// The safety claims that can be selected.
+    public ReadOnlyObjectProperty<List<Conjunct>> claimChoicesProperty() {
+        return claimChoices.getReadOnlyProperty();
+    }
+
+    public ReadOnlyObjectProperty<List<MaximumChoice>> maximumChoicesProperty() {
+        return maximumChoices.getReadOnlyProperty();
+    }
+
+    public ReadOnlyObjectProperty<State> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    /// True if the source or the options have changed since the proof was started.
+    public ReadOnlyBooleanProperty outdatedProperty() {
+        return isOutdated.getReadOnlyProperty();
+    }
+
+    public BooleanBinding isBusy() {
+        return isBusy;
+    }
+
+    void showClaims(Loaded model) {
+        clear();
+        claimChoices.set(
+                ProofAttempt.safetyClaimNames(model.model()).stream()
+                        .map(name -> new Conjunct(name, new SimpleBooleanProperty(true)))
+                        .toList());
+        maximumChoices.set(
+                ProofAttempt.boundsWithMaximum(model.model()).stream()
+                        .map(it ->
+                                new MaximumChoice(it.name(), it.max(), new SimpleBooleanProperty()))
+                        .toList());
+    }
+
+    void clear() {
+        job.discardRun();
+        claimChoices.set(List.of());
+        maximumChoices.set(List.of());
+        isOutdated.set(false);
+        state.set(new State.Idle());
+    }
+
+    void markOutdated() {
+        isOutdated.set(
+                state.get() instanceof State.Running || state.get() instanceof State.Finished);
+    }
+
+    /// Returns the request for the selected claims and maximums.
+    public ProofRequest selectedRequest() {
+        var selectedNames = InductionViewModel.selectedNames(claimChoices.get());
+        boolean areAllSelected = selectedNames.size() == claimChoices.get().size();
+        return ProofRequest.DEFAULT
+                .withProperties(areAllSelected ? List.of() : selectedNames)
+                .withKeptMaximums(
+                        maximumChoices.get().stream()
+                                .filter(choice -> choice.isAssumed().get())
+                                .map(MaximumChoice::boundName)
+                                .toList());
+    }
+
+    /// Returns the verdict if the proof found a violation, which the form's bounds may not show.
+    public Optional<String> violationText() {
+        return state.get() instanceof State.Finished(var _, var document)
+                        && document.proofReport().outcome() instanceof ProofOutcome.Violated
+                ? Optional.of(document.verdictSentence().toString())
+                : Optional.empty();
+    }
+
+    /// Starts a proof. The subject's bounds are used only to display traces.
+    public void prove(ConfiguredModel subject, ProofRequest request) {
+        if (isBusy.get()) {
+            return;
+        }
+        isOutdated.set(false);
+        if (InductionViewModel.selectedNames(claimChoices.get()).isEmpty()) {
+            state.set(new State.Failed("Select at least one claim."));
+            return;
+        }
+        var loadedModel = subject.loadedModel();
+        var attempt = new ProofAttempt(loadedModel, request);
+        state.set(new State.Running("preparing"));
+        job.start(
+                attempt::run,
+                progressText -> state.set(new State.Running(progressText)),
+                report ->
+                        state.set(
+                                new State.Finished(
+                                        subject, new ProofDocument(report, loadedModel.sources()))),
+                throwable ->
+                        state.set(
+                                new State.Failed(
+                                        InductionViewModel.reportFailure(throwable, threads))));
+    }
+
+    public void cancel() {
+        job.stopControl().stop();
+    }
+}

@@ -1,0 +1,139 @@
+package dev.ironwright.workbench.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.workbench.WorkbenchViewModel.Page;
+import dev.ironwright.workbench.claims.ProofViewModel.State;
+import dev.ironwright.workbench.theme.Theme;
+
+import javafx.scene.control.Button;
+import javafx.scene.input.KeyCode;
+
+import org.fxmisc.richtext.CodeArea;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Tests the Proof tab of the Claims page.
+@Tag("integration")
+class ProofWindowTest {
+
+    /// `WithinCapacity` holds only up to the maximum of `limit`.
+    private static final String TURNSTILE =
+            """
+            import dev.ironwright.protocols.*;
+
+            public final class Turnstile implements Protocol<Turnstile.Bounds> {
+                record Bounds(@Default("2") @Range(min = 0, max = 3) int limit) {}
+
+                record Gate(int visitors) {}
+
+                public Setup setup(Bounds bounds) {
+                    return new Setup().hosts(Gate.class, 1, _ -> Outcome.to(new Gate(0)));
+                }
+
+                record Enter(Bounds bounds) implements HostAction<Gate> {
+                    public Outcome<Gate> step(Gate self, Local at) {
+                        if (self.visitors >= bounds.limit) return skip("is full");
+                        return to(new Gate(self.visitors + 1));
+                    }
+                }
+
+                record NeverNegative(At<Gate> gate) implements Invariant {
+                    public boolean holds() {
+                        return gate.state().visitors >= 0;
+                    }
+                }
+
+                record WithinCapacity(At<Gate> gate) implements Invariant {
+                    public boolean holds() {
+                        return gate.state().visitors <= 3;
+                    }
+                }
+            }
+            """;
+
+    @TempDir private Path folder;
+
+    @Test
+    void proofUsesTheSelectedMaximumAndCanBeCancelled() throws IOException {
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            openProofTab(window, TURNSTILE);
+            window.click("#keep-maximum-limit");
+            Fx.run(() -> {
+                ((Button) window.node("#prove-claims")).fire();
+                ((Button) window.node("#cancel-proof")).fire();
+            });
+            assertTrue(awaitVerdict(window).contains("cancelled"));
+
+            window.click("#prove-claims");
+            assertTrue(awaitVerdict(window).startsWith("Proved: 2 claims hold"));
+            assertTrue(window.text("#proof-result .why-code").endsWith("--keep-maximum limit"));
+            window.screenshot("proof-proved");
+            Fx.run(() -> window.appearance().toggleTheme());
+            window.screenshot("proof-proved-dark");
+
+            assertFalse(Fx.call(() -> window.shows("#proof-outdated")));
+            window.setBound("limit", "3");
+            assertTrue(Fx.call(() -> window.shows("#proof-outdated")));
+        }
+    }
+
+    @Test
+    void violationAtLargerBoundsOpensAsATraceAtThoseBounds() throws IOException {
+        try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
+            openProofTab(window, TURNSTILE.replace(", max = 3", ""));
+            window.click("#prove-claims");
+            assertTrue(awaitVerdict(window).startsWith("Violated: WithinCapacity"));
+            window.screenshot("proof-violated-dark");
+
+            window.click("#proof-result .open-trace");
+            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            var trace = window.model().trace().displayedTraceProperty().get().orElseThrow();
+            assertEquals("violates WithinCapacity", trace.title());
+            assertTrue(trace.configuredModel().describeBounds().endsWith("(default 2)"));
+        }
+    }
+
+    @Test
+    void unsupportedJavaLinksToItsLine() throws IOException {
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            openProofTab(
+                    window,
+                    TURNSTILE.replace(
+                            "gate.state().visitors >= 0", "Math.sqrt(gate.state().visitors) >= 0"));
+            window.click("#prove-claims");
+            assertTrue(awaitVerdict(window).startsWith("Unsupported: "));
+            window.screenshot("proof-unsupported");
+
+            window.click("#show-unsupported-line");
+            window.await(window.model().pageProperty(), Page.MODEL::equals);
+            window.until(
+                    "the caret in the unsupported line",
+                    () ->
+                            window.all(".code-area").stream()
+                                    .map(CodeArea.class::cast)
+                                    .anyMatch(editor ->
+                                            editor.getText(editor.getCurrentParagraph())
+                                                    .contains("Math.sqrt")));
+        }
+    }
+
+    private void openProofTab(OpenWindow window, String source) throws IOException {
+        window.open(Files.writeString(folder.resolve("Turnstile.java"), source).toString());
+        window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
+        window.clickTab("Proof");
+    }
+
+    private static String awaitVerdict(OpenWindow window) {
+        window.await(
+                window.model().claims().proof().stateProperty(), State.Finished.class::isInstance);
+        return window.text("#proof-result .why-text");
+    }
+}
