@@ -155,9 +155,11 @@ public final class ProveCommand implements Command {
                         .addArgument(modelChoice.modelName())
                         .addClassPath(modelChoice.classPath())
                         .addBoundSettings(modelChoice.boundSettings());
-        for (var option :
-                List.of("--property", "--keep-maximum", "--network", "--seed", "--max-time")) {
+        for (var option : List.of("--property", "--keep-maximum")) {
             rerunCommand.addRepeatedOption(option, options.allValues(option));
+        }
+        for (var option : List.of("--network", "--seed", "--max-time")) {
+            rerunCommand.addOption(option, options.stringValue(option));
         }
         var style = console.outStyle();
         console.print(
