@@ -66,7 +66,7 @@ final class SetupMethods {
                     "a network that depends on the bounds",
                     "Fix the bound that selects it with --set.");
         }
-        return Network.values()[(int) ordinal.value()];
+        return List.of(Network.values()).get((int) ordinal.value());
     }
 
     static Value callLocal(Layout.HostContext context, LibraryCall call) {

@@ -147,6 +147,7 @@ record StateEncoder(Interpretation interpretation) {
         }
     }
 
+    @SuppressWarnings("EnumOrdinal") // The solver represents constants by their ordinals.
     private static long scalarOf(@Nullable Object value) {
         return switch (value) {
             case null -> 0;
