@@ -10,6 +10,7 @@ import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.Network;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
