@@ -44,7 +44,7 @@ public final class SourceIndex {
     private final Trees trees;
     private final Elements elements;
     private final ClassLoader classLoader;
-    private final Map<Tree, TreePath> pathsByTree = new IdentityHashMap<>();
+    private final IdentityHashMap<Tree, TreePath> pathsByTree = new IdentityHashMap<>();
     private final Map<Element, Tree> declarationsByElement = new HashMap<>();
     private final Map<String, TypeElement> typesByBinaryName = new LinkedHashMap<>();
     private final Map<Element, List<TreePath>> usesByVariable = new HashMap<>();
@@ -62,7 +62,7 @@ public final class SourceIndex {
                     if (tree != null) {
                         index(new TreePath(getCurrentPath(), tree));
                     }
-                    return super.scan(tree, unused);
+                    return super.scan(tree, null);
                 }
             }.scan(new TreePath(unit), null);
         }
