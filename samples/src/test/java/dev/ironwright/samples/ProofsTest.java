@@ -35,6 +35,10 @@ import java.util.stream.Stream;
 class ProofsTest {
     private static final Path VARIANTS = Path.of("src/main/resources/dev/ironwright/samples");
 
+    /// The seeded bugs whose code is outside the supported subset.
+    private static final List<String> UNSUPPORTED_BUGS =
+            List.of("lock:hands-it-to-all", "lock:wrong-witness");
+
     /// Returns each provable sample, with its main claims.
     static Stream<Arguments> provableSamples() {
         return Stream.of(
@@ -124,24 +128,30 @@ class ProofsTest {
     @ParameterizedTest
     @MethodSource("seededSafetyBugs")
     void seededSafetyBugIsNotProved(String bug) {
-        assertSolverRejects(Loader.load(bug));
+        if (UNSUPPORTED_BUGS.contains(bug)) {
+            assertInstanceOf(
+                    ProofOutcome.Unsupported.class,
+                    prove(Loader.load(bug), ProofRequest.DEFAULT).outcome());
+        } else {
+            assertSolverRejects(Loader.load(bug));
+        }
     }
 
     /// The columns are the sample, a regular expression for its source, and the replacement.
     @Tag("long")
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiter = ';',
             textBlock =
                     """
-                    ring-election # Set.copyOf.ids..size.. != ids.size..  # ids.isEmpty()
-                    lock-server   # (\\.send.in.source.., new Grant...)   # $1$1
-                    raft-election # 2 \\* (self.votes.size..) <=          # $1 < 10 && 2 * $1 <=
-                    paxos-proof   # > acceptors / 2                       # > acceptors / 2 || acceptorCount >= 10
-                    paxos-proof   # vote.ballot.. < self.promised         # at.index() != 1000 && $0
-                    paxos-proof   # self.newest.isPresent.. &&            # at.index() < 99 && $0
-                    paxos-proof   # ballot > newest.get                   # ballot < newest.get
-                    paxos-votes   # > this.acceptors / 2                  # $0 || acceptors >= 10
+                    ring-election ; Set.copyOf.ids..size.. != ids.size..  ; ids.isEmpty()
+                    lock-server   ; (\\.send.in.source.., new Grant...)   ; $1$1
+                    raft-election ; 2 \\* (self.votes.size..) <=          ; $1 < 10 && 2 * $1 <=
+                    paxos-proof   ; > acceptors / 2                       ; > acceptors / 2 || acceptorCount >= 10
+                    paxos-proof   ; vote.ballot.. < self.promised         ; at.index() != 1000 && $0
+                    paxos-proof   ; self.newest.isPresent.. &&            ; at.index() < 99 && $0
+                    paxos-proof   ; ballot > newest.get                   ; ballot < newest.get
+                    paxos-votes   ; > this.acceptors / 2                  ; $0 || acceptors >= 10
                     """)
     void bugThatSmallSearchesMayMissIsNotProved(String sample, String pattern, String replacement) {
         var original = Loader.load(sample);

@@ -208,7 +208,7 @@ final class ProofRun {
     private List<SymbolicClaim> translateClaims(
             ClaimSelection selection, TransitionSystem system, SourceIndex sources) {
         var types = new ArrayList<>(Values.concat(selection.requiredClaims(), selection.lemmas()));
-        types.sort(Comparator.comparing(type -> sources.declarationIndexOf(type.record())));
+        types.sort(Comparator.comparingInt(type -> sources.declarationIndexOf(type.record())));
         var claims = new ArrayList<SymbolicClaim>();
         for (var type : types) {
             try {

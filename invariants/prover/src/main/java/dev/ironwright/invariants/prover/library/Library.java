@@ -114,7 +114,7 @@ public final class Library {
                                     && call.argument(i - 1) instanceof Scalar scalar
                                     && scalar.isInteger())) {
                 throw new UnsupportedConstructException(
-                        "this format string", "Use only %s and %d.");
+                        "this format string", "Concatenate the values with + instead.");
             }
         }
         return Marker.TEXT;

@@ -44,7 +44,7 @@ final class GoalCases {
         return goal.conjuncts().stream()
                 .filter(conjunct -> conjunct.is(Operator.OR))
                 .max(
-                        Comparator.comparing(
+                        Comparator.comparingInt(
                                 disjunction -> SmtLib.canonicalText(disjunction).length()))
                 .map(disjunction ->
                         Values.map(

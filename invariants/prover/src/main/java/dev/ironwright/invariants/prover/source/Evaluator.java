@@ -113,7 +113,7 @@ public final class Evaluator {
     }
 
     Value construct(ExecutableElement constructor, List<Value> arguments) {
-        var type = sources.classOf(constructor.getEnclosingElement());
+        var type = sources.classOf(SourceIndex.ownerOf(constructor));
         if (!(sources.declarationOf(constructor) instanceof MethodTree declaration)) {
             return Library.construct(type, convertArguments(constructor, arguments));
         }
@@ -167,7 +167,7 @@ public final class Evaluator {
         if (hasBody(method)) {
             return inline(method, Marker.UNDEFINED, arguments, _ -> Marker.UNDEFINED);
         }
-        var owner = method.getEnclosingElement();
+        var owner = SourceIndex.ownerOf(method);
         if (owner.getKind() == ElementKind.ENUM
                 && method.getSimpleName().contentEquals("values")
                 && arguments.isEmpty()) {
@@ -209,7 +209,7 @@ public final class Evaluator {
     private boolean isFunctionalMethod(ExecutableElement method) {
         return !method.getSimpleName().contentEquals("equals")
                 && sources.elements()
-                        .isFunctionalInterface((TypeElement) method.getEnclosingElement());
+                        .isFunctionalInterface((TypeElement) SourceIndex.ownerOf(method));
     }
 
     private static Class<?> requireNoConstantBodies(Class<?> scalarClass) {
@@ -244,7 +244,7 @@ public final class Evaluator {
     }
 
     LibraryCall libraryCall(ExecutableElement method, List<Value> arguments) {
-        var owner = method.getEnclosingElement();
+        var owner = SourceIndex.ownerOf(method);
         if (!LIBRARY_PACKAGES.contains(
                 sources.elements().getPackageOf(owner).getQualifiedName().toString())) {
             throw new UnsupportedConstructException(

@@ -182,7 +182,7 @@ final class Expressions {
             return localValue.get();
         }
         if (variable.getKind() == ElementKind.ENUM_CONSTANT) {
-            var constants = sources.classOf(variable.getEnclosingElement()).getEnumConstants();
+            var constants = sources.classOf(SourceIndex.ownerOf(variable)).getEnumConstants();
             return Value.constant(
                     Arrays.stream(constants)
                             .filter(constant -> ((Enum<?>) constant).name().equals(name))
@@ -262,7 +262,7 @@ final class Expressions {
 
     private Value evaluateReference(MemberReferenceTree reference, Bindings bindings) {
         if (!(sources.elementOf(reference) instanceof ExecutableElement method)
-                || method.getEnclosingElement().getSimpleName().contentEquals("TreeSet")) {
+                || SourceIndex.ownerOf(method).getSimpleName().contentEquals("TreeSet")) {
             throw new UnsupportedConstructException("the method reference " + reference);
         }
         if (method.getKind() == ElementKind.CONSTRUCTOR) {
@@ -306,7 +306,7 @@ final class Expressions {
             }
         }
         if (method.getSimpleName().contentEquals("with")
-                && method.getEnclosingElement().toString().equals(Copyable.class.getName())) {
+                && SourceIndex.ownerOf(method).toString().equals(Copyable.class.getName())) {
             return evaluateWith(receiver, call, bindings);
         }
         return evaluator.invoke(method, receiver, evaluateAll(call.getArguments(), bindings));

@@ -170,6 +170,11 @@ public final class SourceIndex {
         }
     }
 
+    /// Returns the class that declares a member.
+    static Element ownerOf(Element member) {
+        return Objects.requireNonNull(member.getEnclosingElement());
+    }
+
     static UnsupportedConstructException missingSource(String name) {
         return new UnsupportedConstructException(name + ", whose source is not part of the model");
     }
