@@ -69,25 +69,22 @@ class ProveTest {
     @Test
     void maximumIsAssumedOnlyOnRequestAndIsThenPartOfTheVerdict() throws IOException {
         var unrestrictedRun = prove(TURNSTILE, "--seed 1");
-        assertTrue(List.of(16, 78).contains(unrestrictedRun.exit()), unrestrictedRun.toString());
-        assertTrue(
-                unrestrictedRun
-                        .out()
-                        .replaceAll("\\s+", " ")
-                        .contains("Enter preserves WithinCapacity"),
-                unrestrictedRun.out());
+        assertEquals(16, unrestrictedRun.exit(), unrestrictedRun.toString());
+        var output = unrestrictedRun.out().replaceAll("\\s+", " ");
+        assertTrue(output.contains("Enter preserves WithinCapacity"), output);
+        assertTrue(output.contains("assume it with --keep-maximum limit."), output);
 
         var restrictedRun = prove(TURNSTILE, "--keep-maximum limit");
         assertEquals(0, restrictedRun.exit(), restrictedRun.toString());
         assertTrue(
-                restrictedRun.verdict().matches("Proved: 2 claims hold .*limit <= 3.*"),
+                restrictedRun.verdict().matches("Proved: 2 claims hold .*limit .*<= 3.*"),
                 restrictedRun.verdict());
     }
 
     @Test
     void fixedBoundIsPartOfTheVerdict() throws IOException {
         var run = prove(TURNSTILE, "--set limit=1");
-        assertTrue(run.verdict().matches("Proved: .*limit ?=+ ?1.*"), run.toString());
+        assertTrue(run.verdict().matches("Proved: .*limit = 1.*"), run.toString());
     }
 
     @Test

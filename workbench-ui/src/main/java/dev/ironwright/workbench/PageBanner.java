@@ -5,6 +5,7 @@ import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
+import dev.ironwright.workbench.claims.ProofViewModel.State;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.RunViewModel;
@@ -61,6 +62,7 @@ final class PageBanner {
                 claimsPage.warningProperty(),
                 claimsPage.inference().stateProperty(),
                 claimsPage.proof().stateProperty(),
+                claimsPage.proof().outdatedProperty(),
                 exportBanner,
                 modelName);
     }
@@ -129,14 +131,13 @@ final class PageBanner {
         if (!statusText.isEmpty()) {
             return new Banner(Severity.WORKING, "Checking " + modelName.getValue(), statusText, "");
         }
+        if (claimsPage.proof().stateProperty().get() instanceof State.Running(var progressText)) {
+            return new Banner(
+                    Severity.WORKING, "Proving " + modelName.getValue(), progressText, "");
+        }
         if (claimRows.stream()
                 .allMatch(row -> row.finding().verdict() == ClaimVerdict.NOT_CHECKED)) {
-            return new Banner(
-                    Severity.NEUTRAL,
-                    "%s has %s"
-                            .formatted(modelName.getValue(), pluralize(claimRows.size(), "claim")),
-                    "Press Shift+F7 to check all claims, or F7 to check the selected one.",
-                    "");
+            return uncheckedClaimsBanner(claimRows.size());
         }
         var severity =
                 claimsPage.warningProperty().get().isEmpty()
@@ -156,6 +157,25 @@ final class PageBanner {
                 formatVerdictCounts(claimRows) + describeBounds(claimRows),
                 "",
                 knownViolations.stream().findFirst().orElse(""));
+    }
+
+    /// Shows the verdict of a current proof, or else how to check the claims.
+    private Banner uncheckedClaimsBanner(int claimCount) {
+        var proof = claimsPage.proof();
+        if (proof.stateProperty().get() instanceof State.Finished(var _, var document)
+                && !proof.outdatedProperty().get()) {
+            var verdict = document.verdictSentence();
+            return new Banner(
+                    verdict.severity(),
+                    verdict.openingWords() + modelName.getValue(),
+                    verdict.text(),
+                    "");
+        }
+        return new Banner(
+                Severity.NEUTRAL,
+                "%s has %s".formatted(modelName.getValue(), pluralize(claimCount, "claim")),
+                "Press Shift+F7 to check all claims, or F7 to check the selected one.",
+                "");
     }
 
     /// Names the bounds of the results, and the defaults from which they differ.

@@ -5,6 +5,7 @@ import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
@@ -29,7 +30,7 @@ record ProofRunner(
     void assertVerdict(String expectedVerdictText, Loaded loadedModel) {
         var expectedVerdict = ExpectedProofVerdict.parse(expectedVerdictText);
         var report = new ProofAttempt(loadedModel, createRequest()).run(new Control(), _ -> {});
-        var document = new ProofDocument(report, loadedModel.sources());
+        var document = new ProofDocument(report, loadedModel);
         if (expectedVerdict.isMetBy(report.outcome())) {
             System.err.println(loadedModel.name() + ": " + document.verdictSentence());
             return;
@@ -39,9 +40,10 @@ record ProofRunner(
         lines.add(document.verdictSentence().toString());
         lines.add(expectedVerdict.describeMismatch(report.outcome()));
         lines.add("");
-        for (var block : document.fullReport().body()) {
-            lines.addAll(DocumentTextRenderer.UNCOLOURED.renderLines(block));
-        }
+        var fullReport = document.fullReport();
+        lines.addAll(
+                DocumentTextRenderer.UNCOLOURED.renderLines(
+                        new ReportDocument(fullReport.body(), fullReport.warnings(), List.of())));
         throw new AssertionFailedError(
                 String.join("\n", lines).stripTrailing(),
                 expectedVerdictText,

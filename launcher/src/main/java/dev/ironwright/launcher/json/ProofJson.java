@@ -128,7 +128,8 @@ public record ProofJson(
         return new FailureDetails(
                 openObligation.map(ObligationJson::of).orElse(null),
                 outcome instanceof ProofOutcome.Violated it
-                        ? CounterexampleJson.of(modelName, it.search(), document.sources())
+                        ? CounterexampleJson.of(
+                                modelName, it.search(), document.loadedModel().sources())
                         : null,
                 outcome instanceof ProofOutcome.NotInductive it
                         ? InductionJson.of(modelName, it.induction())

@@ -148,7 +148,7 @@ public final class ProofViewModel {
                 report ->
                         state.set(
                                 new State.Finished(
-                                        subject, new ProofDocument(report, loadedModel.sources()))),
+                                        subject, new ProofDocument(report, loadedModel))),
                 throwable ->
                         state.set(
                                 new State.Failed(

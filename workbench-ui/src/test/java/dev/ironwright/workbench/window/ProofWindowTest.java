@@ -8,6 +8,7 @@ import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ProofViewModel.State;
 import dev.ironwright.workbench.theme.Theme;
 
+import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
 
@@ -66,13 +67,18 @@ class ProofWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             openProofTab(window, TURNSTILE);
             window.click("#keep-maximum-limit");
-            Fx.run(() -> {
-                ((Button) window.node("#prove-claims")).fire();
-                ((Button) window.node("#cancel-proof")).fire();
-            });
+            var cancelButton = Fx.call(() -> (Button) window.node("#cancel-proof"));
+            var cancelOnStart =
+                    Fx.call(() ->
+                            cancelButton
+                                    .disabledProperty()
+                                    .subscribe(_ -> Platform.runLater(cancelButton::fire)));
+            window.click("#prove-claims");
             assertTrue(awaitVerdict(window).contains("cancelled"));
+            Fx.run(cancelOnStart::unsubscribe);
 
             window.click("#prove-claims");
+            window.until("the proof", () -> window.shows(".banner-good"));
             assertTrue(awaitVerdict(window).startsWith("Proved: 2 claims hold"));
             assertTrue(window.text("#proof-result .why-code").endsWith("--keep-maximum limit"));
             window.screenshot("proof-proved");
@@ -82,13 +88,14 @@ class ProofWindowTest {
             assertFalse(Fx.call(() -> window.shows("#proof-outdated")));
             window.setBound("limit", "3");
             assertTrue(Fx.call(() -> window.shows("#proof-outdated")));
+            assertFalse(Fx.call(() -> window.shows(".banner-good")));
         }
     }
 
     @Test
     void violationAtLargerBoundsOpensAsATraceAtThoseBounds() throws IOException {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
-            openProofTab(window, TURNSTILE.replace(", max = 3", ""));
+            openProofTab(window, TURNSTILE);
             window.click("#prove-claims");
             assertTrue(awaitVerdict(window).startsWith("Violated: WithinCapacity"));
             window.screenshot("proof-violated-dark");

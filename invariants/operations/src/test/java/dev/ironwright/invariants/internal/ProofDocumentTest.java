@@ -158,7 +158,7 @@ class ProofDocumentTest {
                         List.of(),
                         new ProofReport.Statistics(
                                 2, 1, 120, List.of("limit=3", "limit=40"), Duration.ZERO));
-        return new ProofDocument(report, Turnstile.LOADED.sources());
+        return new ProofDocument(report, Turnstile.LOADED);
     }
 
     private static void assertReportContains(ProofOutcome outcome, String... expectedTexts) {

@@ -96,7 +96,7 @@ public final class ProveCommand implements Command {
                         control,
                         progressLine ->
                                 attempt.run(control, text -> progressLine.print(() -> text)));
-        var document = new ProofDocument(report, loadedModel.sources());
+        var document = new ProofDocument(report, loadedModel);
         if (isJsonOutput) {
             console.print(Json.serialize(ProofJson.of(modelChoice.modelName(), document)));
         } else {

@@ -16,15 +16,16 @@ import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Instance;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /// Builds the report of a proof: its scope and assumptions, or the reason why it failed.
-public record ProofDocument(ProofReport proofReport, Sources sources) {
+public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
 
     public ReportDocument fullReport() {
         var out = new DocumentBuilder();
@@ -32,12 +33,14 @@ public record ProofDocument(ProofReport proofReport, Sources sources) {
             case ProofOutcome.Proved _ -> addProof(out);
             case ProofOutcome.Violated(var obligation, var search) -> {
                 addOpenObligation(obligation, out);
-                new CounterexampleWriter(search.instance(), sources, out)
+                new CounterexampleWriter(search.instance(), loadedModel.sources(), out)
                         .addCounterexample(search, false);
+                warnAboutExceededMaximums(search.instance(), out);
             }
             case ProofOutcome.NotInductive(var obligation, var induction) -> {
                 addOpenObligation(obligation, out);
                 addCounterexampleToInduction(obligation, induction, out);
+                warnAboutExceededMaximums(induction.instance(), out);
             }
             case ProofOutcome.Undecided undecided -> addUndecided(undecided, out);
             case ProofOutcome.Unsupported _ ->
@@ -55,7 +58,7 @@ public record ProofDocument(ProofReport proofReport, Sources sources) {
                 instanceof ProofOutcome.Unsupported(var _, var fileName, int line, var _))) {
             return Optional.empty();
         }
-        var files = sources.files();
+        var files = loadedModel.sources().files();
         return files.stream()
                 .filter(file -> file.name().equals(fileName))
                 .findFirst()
@@ -117,6 +120,26 @@ public record ProofDocument(ProofReport proofReport, Sources sources) {
                                                 Optional.of(consecution.invariantName()),
                                                 Optional.of(consecution.actionName()))),
                         out);
+    }
+
+    /// Warns if a counterexample has bounds that the other commands reject.
+    private void warnAboutExceededMaximums(Instance instance, DocumentBuilder out) {
+        var valuesByBound = ModelDescriptions.boundValues(instance);
+        for (var bound : ProofAttempt.boundsWithMaximum(loadedModel.model())) {
+            if (exceedsMaximum(valuesByBound.getOrDefault(bound.name(), List.of()), bound.max())) {
+                out.addWarning(
+                        ("%1$s exceeds its @Range maximum of %2$d in this counterexample. If the"
+                                        + " protocol relies on that maximum, assume it with"
+                                        + " --keep-maximum %1$s")
+                                .formatted(bound.name(), bound.max()));
+            }
+        }
+    }
+
+    private static boolean exceedsMaximum(Object boundValue, long maximum) {
+        return boundValue instanceof Collection<?> elements
+                ? elements.stream().anyMatch(element -> exceedsMaximum(element, maximum))
+                : boundValue instanceof Number number && number.longValue() > maximum;
     }
 
     private static void addUndecided(ProofOutcome.Undecided undecided, DocumentBuilder out) {
