@@ -10,6 +10,7 @@ import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.Network;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -66,7 +67,7 @@ final class SetupMethods {
                     "a network that depends on the bounds",
                     "Fix the bound that selects it with --set.");
         }
-        return Network.values()[(int) ordinal.value()];
+        return List.of(Network.values()).get((int) ordinal.value());
     }
 
     static Value callLocal(Layout.HostContext context, LibraryCall call) {

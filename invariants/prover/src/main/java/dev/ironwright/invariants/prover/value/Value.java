@@ -72,6 +72,7 @@ public sealed interface Value
     }
 
     /// Returns the value of a boolean, an integer, a string, an enum constant or a list of these.
+    @SuppressWarnings("EnumOrdinal") // The solver represents constants by their ordinals.
     static Value constant(@Nullable Object javaValue) {
         return switch (javaValue) {
             case Boolean truthValue -> of(Terms.truth(truthValue));
