@@ -8,10 +8,13 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Capacity;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -50,6 +53,7 @@ public final class SlotInterningPolicy {
     private final Optimizations optimizationMode;
     private final FastValueHasher valueHasher;
     private final SlotStatistics[] slotStatistics;
+    private final int[] groupsBySlot;
     private final List<SlotStatistics> candidateSlots = new ArrayList<>();
     private volatile long stateCountAtWindowStart;
     private volatile boolean hasPendingChange;
@@ -93,7 +97,11 @@ public final class SlotInterningPolicy {
     }
 
     /// @param allowsUninternedSlots false if the search needs an id for every value
-    public SlotInterningPolicy(Tables transitionTables, boolean allowsUninternedSlots) {
+    /// @param groupOfSlot returns the same number for slots that must become direct together
+    public SlotInterningPolicy(
+            Tables transitionTables, boolean allowsUninternedSlots, IntUnaryOperator groupOfSlot) {
+        groupsBySlot =
+                IntStream.rangeClosed(0, transitionTables.sharedSlot()).map(groupOfSlot).toArray();
         this.transitionTables = transitionTables;
         optimizationMode = transitionTables.optimizations();
         valueHasher = new FastValueHasher(transitionTables.equivalence());
@@ -156,13 +164,25 @@ public final class SlotInterningPolicy {
                         >= optimizationMode.threshold(STATES_PER_DECISION, 1)) {
             stateCountAtWindowStart = stateCount;
             decisionCount++;
+            var directGroups = groupsOf(slot -> shouldSkipInterning(slot, stateCount));
             for (var slot : candidateSlots) {
-                slot.shouldBeUninterned = shouldSkipInterning(slot, stateCount);
+                slot.shouldBeUninterned = directGroups.get(groupsBySlot[slot.slotIndex]);
             }
             hasPendingChange =
                     candidateSlots.stream()
                             .anyMatch(slot -> slot.shouldBeUninterned != slot.isUninterned);
         }
+    }
+
+    /// Tests every candidate slot, and returns the groups of those that pass.
+    private BitSet groupsOf(Predicate<SlotStatistics> condition) {
+        var groups = new BitSet();
+        for (var slot : candidateSlots) {
+            if (condition.test(slot)) {
+                groups.set(groupsBySlot[slot.slotIndex]);
+            }
+        }
+        return groups;
     }
 
     private boolean shouldSkipInterning(SlotStatistics slot, long stateCount) {
@@ -199,10 +219,12 @@ public final class SlotInterningPolicy {
             return Optional.empty();
         }
         hasPendingChange = false;
-        candidateSlots.removeIf(slot ->
-                slot.shouldBeUninterned
-                        && !slot.isUninterned
-                        && !(canEvaluateUncached(slot) && areAllValuesHashable(slot)));
+        var ineligibleGroups =
+                groupsOf(slot ->
+                        slot.shouldBeUninterned
+                                && !slot.isUninterned
+                                && !(canEvaluateUncached(slot) && areAllValuesHashable(slot)));
+        candidateSlots.removeIf(slot -> ineligibleGroups.get(groupsBySlot[slot.slotIndex]));
         boolean choiceChanged = false;
         for (var slot : candidateSlots) {
             if (slot.shouldBeUninterned != slot.isUninterned) {

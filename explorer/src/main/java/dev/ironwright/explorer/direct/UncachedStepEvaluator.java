@@ -41,7 +41,11 @@ public final class UncachedStepEvaluator {
     /// not follow the order of the hosts.
     private static final int PURITY_CHECK_INTERVAL = 251;
 
+    /// The number of evaluations of an action, and of its transitions, that count as novel.
+    private static final int NOVEL_EVALUATION_COUNT = 32;
+
     private final Tables transitionTables;
+    private final @Nullable StepObserver observer;
     private final ModelInvoker invoker;
     private final UninternedSlotValues slotValues;
     private final ActionOutcomeCounters[] countersByAction;
@@ -77,7 +81,9 @@ public final class UncachedStepEvaluator {
     public UncachedStepEvaluator(
             Tables transitionTables,
             UninternedSlotValues slotValues,
-            List<ActionOutcomeCounters> countersByAction) {
+            List<ActionOutcomeCounters> countersByAction,
+            @Nullable StepObserver observer) {
+        this.observer = observer;
         this.transitionTables = transitionTables;
         this.slotValues = slotValues;
         this.countersByAction = countersByAction.toArray(ActionOutcomeCounters[]::new);
@@ -129,7 +135,7 @@ public final class UncachedStepEvaluator {
             extraInput = actorState;
         }
         for (int actionIndex : input.actions()) {
-            evaluateAction(countersByAction[actionIndex], actorState, extraInput);
+            evaluateAndReport(countersByAction[actionIndex], actorState, extraInput);
         }
     }
 
@@ -146,7 +152,7 @@ public final class UncachedStepEvaluator {
                         .message()
                         .orElseThrow()
                         .isInstance(packet.message())) {
-                    evaluateAction(countersByAction[actionIndex], actorState, packet);
+                    evaluateAndReport(countersByAction[actionIndex], actorState, packet);
                 }
             }
         }
@@ -162,6 +168,20 @@ public final class UncachedStepEvaluator {
 
     private At<Object> hostWithState(int slot) {
         return new At<>(transitionTables.hostId(slot), valueInSlot(slot));
+    }
+
+    private void evaluateAndReport(
+            ActionOutcomeCounters actionCounters, Object actorState, Object extraInput) {
+        long earlierTransitionCount = actionCounters.transitionCount();
+        evaluateAction(actionCounters, actorState, extraInput);
+        if (observer != null) {
+            boolean isNovel =
+                    actionCounters.evaluationCount() <= NOVEL_EVALUATION_COUNT
+                            || earlierTransitionCount < NOVEL_EVALUATION_COUNT
+                                    && earlierTransitionCount < actionCounters.transitionCount();
+            observer.afterEvaluation(
+                    actionCounters.action(), actingHostIndex, actorState, extraInput, isNovel);
+        }
     }
 
     private void evaluateAction(

@@ -100,6 +100,11 @@ public final class UninternedSlotValues implements SlotValues {
         return value;
     }
 
+    /// Returns what the value with this temporary id contributes to a fingerprint.
+    public long wordOf(int temporaryId) {
+        return valueHashes[temporaryId];
+    }
+
     /// Completes an unpacked state, whichever slots were direct when it was stored.
     public void loadState(StateChunk chunk, int stateIndex, int[] state) {
         var storedValues = chunk.uninternedValues();

@@ -2,6 +2,7 @@ package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.checkpoint.Manifest.SearchCounts;
 import dev.ironwright.explorer.direct.SlotInterningPolicy;
+import dev.ironwright.explorer.direct.StepObserver;
 import dev.ironwright.explorer.direct.UninternedSlotValues;
 import dev.ironwright.explorer.rows.Bundle;
 import dev.ironwright.explorer.rows.Moves;
@@ -132,8 +133,7 @@ public class SearchWorker {
     }
 
     /// Sets the slots whose values are not interned. The worker must be paused.
-    public final void setUninternedSlots(
-            int[] uninternedSlots, SlotInterningPolicy interningPolicy) {
+    public void setUninternedSlots(int[] uninternedSlots, SlotInterningPolicy interningPolicy) {
         assumeUncheckedParents();
         if (uninternedSlots.length == 0) {
             successorFinder = cachedSuccessorFinder;
@@ -147,9 +147,16 @@ public class SearchWorker {
                             interningPolicy,
                             slotValues,
                             cachedSuccessorFinder,
-                            coverageCounters.uncachedActionCounters());
+                            coverageCounters.uncachedActionCounters(),
+                            prepareForDirectSlots(slotValues, interningPolicy));
             claimMonitor = internedStateMonitor.direct(slotValues);
         }
+    }
+
+    /// Called when slots become direct. Returns an observer of the evaluated steps, or null.
+    protected @Nullable StepObserver prepareForDirectSlots(
+            UninternedSlotValues slotValues, SlotInterningPolicy interningPolicy) {
+        return null;
     }
 
     /// Expands chunks until the level is exhausted or the search is stopped.

@@ -1,11 +1,18 @@
 package dev.ironwright.explorer.search;
 
+import dev.ironwright.explorer.direct.SlotInterningPolicy;
+import dev.ironwright.explorer.direct.StepObserver;
+import dev.ironwright.explorer.direct.UninternedSlotValues;
 import dev.ironwright.explorer.rows.Moves;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.symmetry.CanonicalStates;
+import dev.ironwright.explorer.symmetry.DirectStepSymmetryCheck;
 import dev.ironwright.explorer.symmetry.Symmetry;
+import dev.ironwright.explorer.symmetry.SymmetrySampling.Sampler;
 import dev.ironwright.explorer.tables.Tables;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.Optional;
 
@@ -14,9 +21,17 @@ import java.util.Optional;
 ///
 /// Claims are evaluated on the successor before it is canonicalized, because incremental
 /// evaluation relies on it differing from its predecessor only by one step.
+///
+/// Once a slot has been direct, the state that was found represents its class instead, because
+/// the canonical state's values are never built.
 public final class SymmetryWorker extends SearchWorker {
 
-    private final SymmetryClassKeys symmetryKeys;
+    private final Symmetry symmetry;
+    private final SymmetryClassKeys internedStateKeys;
+    private SymmetryClassKeys symmetryKeys;
+
+    /// Null until a slot has been direct.
+    private @Nullable Sampler stateSampler;
 
     public SymmetryWorker(
             SymmetryClassKeys symmetryKeys,
@@ -26,6 +41,8 @@ public final class SymmetryWorker extends SearchWorker {
             SearchFindings findings,
             boolean checksDeadlock) {
         super(transitionTables, claimMonitor, visitedStates, findings, checksDeadlock);
+        symmetry = symmetryKeys.symmetry;
+        internedStateKeys = symmetryKeys;
         this.symmetryKeys = symmetryKeys;
         assumeUncheckedParents();
     }
@@ -34,11 +51,13 @@ public final class SymmetryWorker extends SearchWorker {
     ///
     /// @param exactTreeView provides collision-free keys; if empty, fingerprints are used
     public record SymmetryClassKeys(
-            CanonicalStates canonicalizer, Optional<StateTree.Cursor> exactTreeView) {
+            Symmetry symmetry,
+            CanonicalStates canonicalizer,
+            Optional<StateTree.Cursor> exactTreeView) {
 
         public static SymmetryClassKeys of(Symmetry symmetry, Optional<StateTree> exactStateTree) {
             return new SymmetryClassKeys(
-                    symmetry.canonical(), exactStateTree.map(StateTree::newCursor));
+                    symmetry, symmetry.canonical(), exactStateTree.map(StateTree::newCursor));
         }
 
         /// Exact keys must be recomputed after a resume, whereas fingerprints are stable.
@@ -62,6 +81,24 @@ public final class SymmetryWorker extends SearchWorker {
     }
 
     @Override
+    public void setUninternedSlots(int[] uninternedSlots, SlotInterningPolicy interningPolicy) {
+        symmetryKeys = internedStateKeys;
+        super.setUninternedSlots(uninternedSlots, interningPolicy);
+    }
+
+    @Override
+    protected StepObserver prepareForDirectSlots(
+            UninternedSlotValues slotValues, SlotInterningPolicy interningPolicy) {
+        assert internedStateKeys.exactTreeView.isEmpty();
+        symmetryKeys =
+                new SymmetryClassKeys(symmetry, symmetry.canonical(slotValues), Optional.empty());
+        if (stateSampler == null) {
+            stateSampler = symmetry.sampling().newStateSampler();
+        }
+        return new DirectStepSymmetryCheck(symmetry, stateSampler, slotValues, interningPolicy);
+    }
+
+    @Override
     protected long currentStateKey(int parentIndex, long savedKey) {
         return symmetryKeys.currentKey(parentStates[parentIndex], savedKey, transitionTables);
     }
@@ -78,6 +115,9 @@ public final class SymmetryWorker extends SearchWorker {
     /// Stores an empty sleep set, because canonicalization renames the hosts.
     @Override
     protected long storeSuccessor(int candidateIndex) {
+        if (stateSampler != null) {
+            return addToNextLevel(candidateIndex, 0, successor.state());
+        }
         var canonicalizer = symmetryKeys.canonicalizer;
         var _ = canonicalizer.find(successor.state());
         return addToNextLevel(candidateIndex, 0, canonicalizer.state());

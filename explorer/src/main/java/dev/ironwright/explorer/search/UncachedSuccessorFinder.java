@@ -2,6 +2,7 @@ package dev.ironwright.explorer.search;
 
 import dev.ironwright.explorer.direct.ActionOutcomeCounters;
 import dev.ironwright.explorer.direct.SlotInterningPolicy;
+import dev.ironwright.explorer.direct.StepObserver;
 import dev.ironwright.explorer.direct.UncachedStepEvaluator;
 import dev.ironwright.explorer.direct.UncachedStepEvaluator.MalformedOutcomeException;
 import dev.ironwright.explorer.direct.UninternedSlotValues;
@@ -26,6 +27,7 @@ final class UncachedSuccessorFinder implements SuccessorFinder {
     private final UninternedSlotValues slotValues;
     private final UncachedStepEvaluator stepEvaluator;
     private final CachedSuccessorFinder cachedSuccessorFinder;
+    private final @Nullable StepObserver stepObserver;
     private TransitionRowLookup[] rowLookups = {};
 
     /// For each lookup, the input of its steps if they are evaluated directly.
@@ -36,12 +38,16 @@ final class UncachedSuccessorFinder implements SuccessorFinder {
             SlotInterningPolicy interningPolicy,
             UninternedSlotValues slotValues,
             CachedSuccessorFinder cachedSuccessorFinder,
-            List<ActionOutcomeCounters> actionCounters) {
+            List<ActionOutcomeCounters> actionCounters,
+            @Nullable StepObserver stepObserver) {
+        this.stepObserver = stepObserver;
         this.transitionTables = transitionTables;
         this.interningPolicy = interningPolicy;
         this.slotValues = slotValues;
         this.cachedSuccessorFinder = cachedSuccessorFinder;
-        stepEvaluator = new UncachedStepEvaluator(transitionTables, slotValues, actionCounters);
+        stepEvaluator =
+                new UncachedStepEvaluator(
+                        transitionTables, slotValues, actionCounters, stepObserver);
     }
 
     @Override
@@ -85,6 +91,9 @@ final class UncachedSuccessorFinder implements SuccessorFinder {
     }
 
     private void collectTransitions(int[] state, EnabledTransitions enabledTransitions) {
+        if (stepObserver != null) {
+            stepObserver.beginState(state);
+        }
         var transitionsBuilder = stepEvaluator.transitionsBuilder();
         transitionsBuilder.clear();
         for (int i = 0; i < rowLookups.length; i++) {

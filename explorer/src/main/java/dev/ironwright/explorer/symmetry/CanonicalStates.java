@@ -2,6 +2,8 @@ package dev.ironwright.explorer.symmetry;
 
 import dev.ironwright.explorer.tables.Tables;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -19,6 +21,8 @@ public final class CanonicalStates {
     private final Tables transitionTables;
     private final InterchangeableValues interchangeableValues;
     private final ColourRefinement colourRefinement;
+    private final @Nullable UninternedImages uninternedImages;
+    private final boolean[] isDirectBySlot;
     private int[][] statesByDepth;
     private long[][] coloursByDepth;
     private int[] scratchState;
@@ -28,11 +32,16 @@ public final class CanonicalStates {
     private long bestFingerprint;
     private boolean hasBestState;
 
-    CanonicalStates(Symmetry symmetry) {
+    CanonicalStates(Symmetry symmetry, @Nullable UninternedImages uninternedImages) {
+        this.uninternedImages = uninternedImages;
+        isDirectBySlot =
+                uninternedImages == null
+                        ? new boolean[symmetry.transitionTables().firstChannelSlot()]
+                        : uninternedImages.isDirectBySlot();
         this.symmetry = symmetry;
         transitionTables = symmetry.transitionTables();
         interchangeableValues = symmetry.interchangeableValues();
-        colourRefinement = new ColourRefinement(symmetry);
+        colourRefinement = new ColourRefinement(symmetry, uninternedImages);
         statesByDepth = new int[1][transitionTables.width()];
         coloursByDepth = new long[1][interchangeableValues.size()];
         scratchState = new int[transitionTables.width()];
@@ -42,6 +51,9 @@ public final class CanonicalStates {
     /// Canonicalizes a state, and returns the representative's fingerprint.
     public long find(int[] state) {
         System.arraycopy(state, 0, statesByDepth[0], 0, transitionTables.slots());
+        if (uninternedImages != null) {
+            uninternedImages.extractValues(statesByDepth[0]);
+        }
         colourRefinement.assignInitialColours(coloursByDepth[0]);
         permutation.truncate(0);
         hasBestState = false;
@@ -51,6 +63,7 @@ public final class CanonicalStates {
 
     /// Returns the representative. The next call to [#find] overwrites it.
     public int[] state() {
+        assert uninternedImages == null : "direct values are hashed, but never permuted";
         return bestState;
     }
 
@@ -67,7 +80,7 @@ public final class CanonicalStates {
     /// subtree's first leaf has one of these hashes, the subtree is symmetric to that sibling
     /// and the rest of it is skipped.
     private long searchSubtree(int depth, Set<Long> searchedHashes) {
-        colourRefinement.refine(statesByDepth[depth], coloursByDepth[depth]);
+        colourRefinement.refine(statesByDepth[depth], permutation, coloursByDepth[depth]);
         sortByColour(depth);
         int colourClassStart = firstAmbiguousColourClass(depth);
         if (colourClassStart < 0) {
@@ -78,8 +91,7 @@ public final class CanonicalStates {
         int permutationLength = permutation.swapCount();
         int colourClassEnd = endOfColourClass(coloursByDepth[depth], colourClassStart);
         for (int elementIndex = colourClassStart; elementIndex < colourClassEnd; elementIndex++) {
-            if (elementIndex > colourClassStart
-                    && symmetry.exchange(elementIndex - 1).fixes(statesByDepth[depth])) {
+            if (elementIndex > colourClassStart && isFixedBySwap(depth, elementIndex - 1)) {
                 continue;
             }
             individualise(depth, elementIndex);
@@ -114,8 +126,14 @@ public final class CanonicalStates {
         }
     }
 
+    private boolean isFixedBySwap(int depth, int elementIndex) {
+        return symmetry.exchange(elementIndex).fixes(statesByDepth[depth], isDirectBySlot)
+                && (uninternedImages == null
+                        || uninternedImages.areFixedBySwap(permutation, elementIndex));
+    }
+
     private void swapWithNext(int depth, int elementIndex) {
-        symmetry.exchange(elementIndex).of(statesByDepth[depth], scratchState);
+        symmetry.exchange(elementIndex).of(statesByDepth[depth], scratchState, isDirectBySlot);
         var stateBefore = statesByDepth[depth];
         statesByDepth[depth] = scratchState;
         scratchState = stateBefore;
@@ -133,7 +151,7 @@ public final class CanonicalStates {
         var elementColours = coloursByDepth[depth];
         for (int elementIndex = 0; elementIndex + 1 < elementColours.length; elementIndex++) {
             if (hasSameColourAsNext(elementColours, elementIndex)
-                    && !symmetry.exchange(elementIndex).fixes(statesByDepth[depth])) {
+                    && !isFixedBySwap(depth, elementIndex)) {
                 int colourClassStart = elementIndex;
                 while (colourClassStart > 0
                         && hasSameColourAsNext(elementColours, colourClassStart - 1)) {
@@ -184,6 +202,9 @@ public final class CanonicalStates {
     private long visitLeaf(int depth) {
         var state = statesByDepth[depth];
         long fingerprint = transitionTables.fingerprint(state);
+        if (uninternedImages != null) {
+            fingerprint += uninternedImages.fingerprintDelta(permutation);
+        }
         if (!hasBestState || Long.compareUnsigned(fingerprint, bestFingerprint) < 0) {
             hasBestState = true;
             bestFingerprint = fingerprint;

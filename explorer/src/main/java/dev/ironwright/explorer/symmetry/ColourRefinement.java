@@ -3,6 +3,8 @@ package dev.ironwright.explorer.symmetry;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.tables.Tables;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 
 /// Colour refinement (Weisfeiler-Leman) for symmetry reduction: classifies interchangeable
@@ -20,11 +22,13 @@ final class ColourRefinement {
     private final SymmetricHashCache signatureCache;
     private SymmetricHashCache.Signature[] componentSignatures =
             new SymmetricHashCache.Signature[16];
+    private final @Nullable UninternedImages uninternedImages;
     private int signatureCount;
     private final long[] neighbourHashSums;
     private final long[] sortedColours;
 
-    ColourRefinement(Symmetry symmetry) {
+    ColourRefinement(Symmetry symmetry, @Nullable UninternedImages uninternedImages) {
+        this.uninternedImages = uninternedImages;
         transitionTables = symmetry.transitionTables();
         interchangeableValues = symmetry.interchangeableValues();
         signatureCache = symmetry.signatureCache();
@@ -46,8 +50,13 @@ final class ColourRefinement {
     }
 
     /// Refines the colours until a round distinguishes no further points.
-    void refine(int[] state, long[] colours) {
+    ///
+    /// @param permutation the permutation that `state` has undergone, unlike the direct values
+    void refine(int[] state, Permutation permutation, long[] colours) {
         collectSignatures(state);
+        if (uninternedImages != null) {
+            uninternedImages.forEachSignature(permutation, this::addSignature);
+        }
         int previousColourCount = 0;
         int colourCount = countDistinct(colours);
         while (colourCount > previousColourCount && colourCount < colours.length
@@ -63,7 +72,10 @@ final class ColourRefinement {
         int slotsInUse = transitionTables.slots();
         for (int slot = 0; slot < slotsInUse; slot++) {
             int valueId = state[slot];
-            if (valueId != 0 || slot < transitionTables.firstChannelSlot()) {
+            if (valueId != 0
+                    || slot < transitionTables.firstChannelSlot()
+                            && (uninternedImages == null
+                                    || !uninternedImages.isDirectBySlot()[slot])) {
                 var signature = signatureCache.signature(slot, valueId);
                 if (signature.elementIndexes().length > 0) {
                     addSignature(signature);

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -114,6 +115,18 @@ record InterchangeableValues(
         return elementClasses.contains(value.getClass())
                 ? indexByElement.getOrDefault(value, -1)
                 : -1;
+    }
+
+    /// Returns the renaming that replaces each point `p` by `pointImages[p]`.
+    SymmetryRenaming renamingOf(
+            int[] pointImages, Set<Class<?>> boundsClasses, CollectionOrder collectionOrder) {
+        var replacements = new HashMap<Object, Object>();
+        for (int point = 0; point < pointImages.length; point++) {
+            if (pointImages[point] != point) {
+                replacements.put(elements.get(point), elements.get(pointImages[point]));
+            }
+        }
+        return new SymmetryRenaming(replacements, elementClasses, boundsClasses, collectionOrder);
     }
 
     /// Returns the renaming that swaps a point with the next one.

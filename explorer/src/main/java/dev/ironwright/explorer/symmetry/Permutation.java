@@ -41,6 +41,30 @@ public final class Permutation {
         }
     }
 
+    /// Stores for each point the point that this permutation maps to it.
+    void fillOrigins(int[] pointOrigins) {
+        for (int point = 0; point < pointOrigins.length; point++) {
+            pointOrigins[point] = point;
+        }
+        for (int i = 0; i < swapCount; i++) {
+            int point = swapIndexes[i];
+            int origin = pointOrigins[point];
+            pointOrigins[point] = pointOrigins[point + 1];
+            pointOrigins[point + 1] = origin;
+        }
+    }
+
+    /// Applies this permutation to a state.
+    public int[] applyTo(Symmetry symmetry, int[] state) {
+        var currentState = state;
+        for (int i = 0; i < swapCount; i++) {
+            var swappedState = new int[symmetry.transitionTables().width()];
+            symmetry.exchange(swapIndexes[i]).of(currentState, swappedState);
+            currentState = swappedState;
+        }
+        return currentState;
+    }
+
     /// Applies the inverse of this permutation to a state.
     public int[] undone(Symmetry symmetry, Tables transitionTables, int[] state) {
         var currentState = state;

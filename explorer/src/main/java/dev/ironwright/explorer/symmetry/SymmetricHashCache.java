@@ -1,5 +1,8 @@
 package dev.ironwright.explorer.symmetry;
 
+import com.google.common.primitives.Ints;
+
+import dev.ironwright.explorer.ids.PermutedHasher;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.At;
@@ -30,11 +33,56 @@ final class SymmetricHashCache {
     /// @param elementIndexes the interchangeable hosts and values that it contains
     /// @param markedHashes for each of those, the hash with only that one marked
     @SuppressWarnings("ArrayRecordComponent")
-    record Signature(long hash, int[] elementIndexes, long[] markedHashes) {}
+    record Signature(long hash, int[] elementIndexes, long[] markedHashes) {
+
+        /// Returns the signature of a value from a hasher of [#newHasher].
+        static Signature of(PermutedHasher.HashTree tree, int elementCount) {
+            long maskedHash = tree.variantHash(0);
+            var elementIndexes = new int[elementCount];
+            var markedHashes = new long[elementCount];
+            int containedCount = 0;
+            for (int i = 0; i < elementCount; i++) {
+                if (tree.variantHash(1 + i) != maskedHash) {
+                    elementIndexes[containedCount] = i;
+                    markedHashes[containedCount++] = StableHash.mix(tree.variantHash(1 + i));
+                }
+            }
+            return new Signature(
+                    StableHash.mix(maskedHash),
+                    containedCount == elementCount
+                            ? elementIndexes
+                            : Arrays.copyOf(elementIndexes, containedCount),
+                    markedHashes);
+        }
+
+        boolean contains(int elementIndex) {
+            return Ints.contains(elementIndexes, elementIndex);
+        }
+
+        /// Returns the signature of the permuted component.
+        Signature permuted(int[] elementImages) {
+            var permutedIndexes = new int[elementIndexes.length];
+            Arrays.setAll(permutedIndexes, i -> elementImages[elementIndexes[i]]);
+            return new Signature(hash, permutedIndexes, markedHashes);
+        }
+    }
 
     SymmetricHashCache(Tables transitionTables, InterchangeableValues interchangeableValues) {
         this.transitionTables = transitionTables;
         this.interchangeableValues = interchangeableValues;
+    }
+
+    /// Returns a hasher whose variant 0 masks all interchangeable hosts and values, and whose
+    /// variant `1 + i` marks the one with index `i`.
+    PermutedHasher newHasher() {
+        var elements = interchangeableValues.elements();
+        var substituteHashes = new long[elements.size()][1 + elements.size()];
+        for (int i = 0; i < elements.size(); i++) {
+            var element = elements.get(i);
+            Arrays.setAll(
+                    substituteHashes[i], variant -> hashWithMarkedElement(element, variant - 1));
+        }
+        return new PermutedHasher(elements, interchangeableValues::indexOf, substituteHashes);
     }
 
     /// Returns the signature of the value with this id in a slot.

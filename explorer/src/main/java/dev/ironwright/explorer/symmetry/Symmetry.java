@@ -1,9 +1,11 @@
 package dev.ironwright.explorer.symmetry;
 
 import com.google.common.collect.Streams;
+import com.google.common.math.DoubleMath;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.direct.UninternedSlotValues;
 import dev.ironwright.explorer.tables.AsymmetryErrors;
 import dev.ironwright.explorer.tables.Equivariance;
 import dev.ironwright.explorer.tables.Images;
@@ -29,6 +31,7 @@ public final class Symmetry {
     private final InterchangeableValues interchangeableValues;
     private final SymmetricHashCache signatureCache;
     private final @Nullable Images[] swapMappings;
+    private final SymmetrySampling sampling;
 
     /// @throws dev.ironwright.protocols.model.MistakeException if the symmetry declaration is
     ///   invalid
@@ -50,6 +53,59 @@ public final class Symmetry {
                                                         collectionOrder))
                                         : null)
                         .toArray(Images[]::new);
+        sampling =
+                new SymmetrySampling(
+                        interchangeableValues,
+                        pointImages ->
+                                interchangeableValues.renamingOf(
+                                        pointImages, boundsClasses, collectionOrder),
+                        groupOrder(transitionTables.instance().setup()),
+                        transitionTables.optimizations().isEager());
+    }
+
+    /// Returns the number of permutations that a setup declares, which bounds the reduction.
+    public static double groupOrder(Setup setup) {
+        double groupOrder = 1;
+        for (var symmetry : setup.symmetries()) {
+            int pointCount =
+                    switch (symmetry) {
+                        case Setup.Symmetry.OfValues(var values) -> values.size();
+                        case Setup.Symmetry.OfHosts(var stateClass) ->
+                                setup.roles().stream()
+                                        .filter(role -> role.state() == stateClass)
+                                        .mapToInt(Setup.Role::hosts)
+                                        .sum();
+                    };
+            groupOrder *= DoubleMath.factorial(pointCount);
+        }
+        return groupOrder;
+    }
+
+    /// Returns the sample on which directly evaluated steps and claims are verified.
+    public SymmetrySampling sampling() {
+        return sampling;
+    }
+
+    /// Returns the point of the host in a slot, or -1 if it holds no interchangeable host.
+    int pointOfSlot(int slot) {
+        return slot < transitionTables.hosts()
+                ? interchangeableValues.indexOf(transitionTables.hostId(slot))
+                : -1;
+    }
+
+    /// Returns the first slot to which a permutation can move the value of this slot.
+    public int leastImageOf(int slot) {
+        if (pointOfSlot(slot) < 0) {
+            return slot;
+        }
+        var groups = interchangeableValues.groupOfElement();
+        return IntStream.rangeClosed(0, slot)
+                .filter(otherSlot ->
+                        pointOfSlot(otherSlot) >= 0
+                                && groups.get(pointOfSlot(otherSlot))
+                                        == groups.get(pointOfSlot(slot)))
+                .findFirst()
+                .orElseThrow();
     }
 
     Tables transitionTables() {
@@ -141,6 +197,11 @@ public final class Symmetry {
 
     /// Returns a new canonicalizer for use by one thread.
     public CanonicalStates canonical() {
-        return new CanonicalStates(this);
+        return new CanonicalStates(this, null);
+    }
+
+    /// Like [#canonical()], for states with direct slots. It computes only fingerprints.
+    public CanonicalStates canonical(UninternedSlotValues slotValues) {
+        return new CanonicalStates(this, new UninternedImages(this, slotValues));
     }
 }

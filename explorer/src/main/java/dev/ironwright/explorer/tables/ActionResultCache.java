@@ -74,10 +74,12 @@ final class ActionResultCache {
         return actionResult;
     }
 
-    /// Sets the listener for reached cells, which may see a cell more than once.
+    /// Sets the listener for reached cells, which may see a cell more than once. It first
+    /// receives the cells of an earlier search.
     void setReachedListener(Consumer<LocalCell> listener) {
         assert Thread.holdsLock(transitionTables);
         reachedResultListener = listener;
+        resultsByKey.values().forEach(listener);
     }
 
     /// Returns the cell for a key, evaluating the action on a cache miss.

@@ -35,7 +35,7 @@ import java.util.TreeMap;
 public final class Equivariance {
 
     /// The maximum number of unreached cells to check.
-    private static final int MAX_UNREACHED_CHECKS = 100_000;
+    public static final int MAX_UNREACHED_CHECKS = 100_000;
 
     private final Tables transitionTables;
     private final List<Exchange> swaps;
@@ -46,13 +46,14 @@ public final class Equivariance {
     private final InboxSymmetryCheck inboxFilterCheck;
     private final GhostSymmetryCheck ghostCheck;
     private int unreachedCheckCount;
+    private long unreachedCheckLimit = MAX_UNREACHED_CHECKS;
 
     /// A generator of the symmetry group, which swaps two hosts or values.
     ///
     /// @param words the names of the two, for messages
     public record Exchange(String words, Images images) {}
 
-    /// Starts observing the tables, in which no cell may have been reached yet.
+    /// Starts observing the tables. Cells that they already have count as reached.
     public Equivariance(Tables transitionTables, List<Exchange> swaps) {
         this.transitionTables = transitionTables;
         this.swaps = List.copyOf(swaps);
@@ -84,6 +85,12 @@ public final class Equivariance {
                         .count();
     }
 
+    /// Limits the total number of unreached cells to check. The others wait for a higher limit.
+    /// A search with checkpoints must not call this, because its journal replays the checks.
+    public void limitUnreachedChecks(long limit) {
+        unreachedCheckLimit = Math.min(limit, MAX_UNREACHED_CHECKS);
+    }
+
     /// Checks the cells reached since the last call.
     ///
     /// @throws MistakeException if a step is not symmetric
@@ -100,7 +107,7 @@ public final class Equivariance {
         while (!uncheckedResults.isEmpty()) {
             checkUnderAllSwaps(uncheckedResults.remove());
         }
-        while (!uncheckedPermutedResults.isEmpty() && unreachedCheckCount < MAX_UNREACHED_CHECKS) {
+        while (!uncheckedPermutedResults.isEmpty() && unreachedCheckCount < unreachedCheckLimit) {
             unreachedCheckCount++;
             checkUnderAllSwaps(uncheckedPermutedResults.remove());
         }

@@ -36,6 +36,7 @@ public final class Images {
     private final Map<BoundAction, Integer> indexByAction = new HashMap<>();
     private final Map<Integer, Integer> permutedActionIndexes = new HashMap<>();
     private final int[] permutedSlots;
+    private final boolean[] noSkippedSlots;
     private final int journalIndex;
 
     /// The image of each id plus 1, by slot.
@@ -45,6 +46,7 @@ public final class Images {
     public Images(Tables transitionTables, UnaryOperator<Object> renaming) {
         this.transitionTables = transitionTables;
         this.renaming = renaming;
+        noSkippedSlots = new boolean[transitionTables.firstChannelSlot()];
         permutedSlots = new int[transitionTables.width()];
         synchronized (transitionTables) {
             journalIndex = transitionTables.journal().registerPermutation(this);
@@ -72,11 +74,18 @@ public final class Images {
     ///
     /// @param permutedState holds 0 beyond the slots in use
     public void of(int[] state, int[] permutedState) {
+        of(state, permutedState, noSkippedSlots);
+    }
+
+    /// Like [#of(int[], int[])], but leaves 0 in some slots, which must hold 0.
+    ///
+    /// @param isSkippedBySlot has an element for each slot that is not a channel
+    public void of(int[] state, int[] permutedState, boolean[] isSkippedBySlot) {
         int slotsInUse = transitionTables.slots();
         Arrays.fill(permutedState, 0, slotsInUse, 0);
         for (int slot = 0; slot < slotsInUse; slot++) {
             int valueId = state[slot];
-            if (valueId != 0 || slot < transitionTables.firstChannelSlot()) {
+            if (valueId != 0 || slot < isSkippedBySlot.length && !isSkippedBySlot[slot]) {
                 permutedState[permutedSlot(slot)] = id(slot, valueId);
             }
         }
@@ -84,10 +93,15 @@ public final class Images {
 
     /// Returns true if the permutation maps the state to itself.
     public boolean fixes(int[] state) {
+        return fixes(state, noSkippedSlots);
+    }
+
+    /// Like [#fixes(int[])], but ignores some slots, which must hold 0.
+    public boolean fixes(int[] state, boolean[] isSkippedBySlot) {
         int slotsInUse = transitionTables.slots();
         for (int slot = 0; slot < slotsInUse; slot++) {
             int valueId = state[slot];
-            if ((valueId != 0 || slot < transitionTables.firstChannelSlot())
+            if ((valueId != 0 || slot < isSkippedBySlot.length && !isSkippedBySlot[slot])
                     && state[permutedSlot(slot)] != id(slot, valueId)) {
                 return false;
             }

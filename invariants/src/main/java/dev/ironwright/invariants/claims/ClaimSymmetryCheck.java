@@ -1,8 +1,8 @@
 package dev.ironwright.invariants.claims;
 
+import dev.ironwright.explorer.symmetry.SymmetrySampling;
 import dev.ironwright.explorer.tables.AsymmetryErrors;
 import dev.ironwright.explorer.tables.Equivariance.Exchange;
-import dev.ironwright.explorer.tables.Images;
 import dev.ironwright.invariants.claims.ClaimEvaluator.ClaimEvaluation;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Claim;
@@ -17,11 +17,14 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Verifies that a claim respects the model's declared symmetry.
 ///
 /// Every evaluation is repeated with interchangeable hosts or values swapped, and must give
-/// the same result. The swapped arguments are then swapped again, up to a limit.
+/// the same result. The swapped arguments are then swapped again, up to a limit. A claim that
+/// reads a direct slot is evaluated in every state, so only a sample of it is checked.
 public final class ClaimSymmetryCheck implements Runnable {
 
     /// The maximum number of tuples to check beyond those that the search evaluated.
@@ -34,6 +37,7 @@ public final class ClaimSymmetryCheck implements Runnable {
     private final Set<ClaimBinding> queuedBindings = new HashSet<>();
     private final Set<ClaimBinding> checkedBindings = new HashSet<>();
     private int extraCheckCount;
+    private boolean isSampling;
 
     private record ClaimBinding(Claim claim, List<?> witnessCandidates) {}
 
@@ -48,6 +52,27 @@ public final class ClaimSymmetryCheck implements Runnable {
         var symmetryCheck = new ClaimSymmetryCheck(evaluator, symmetrySwaps);
         evaluator.setEvaluationListener(symmetryCheck.pendingEvaluations::add);
         return symmetryCheck;
+    }
+
+    /// Stops recording, and checks a sample of the evaluations at once instead. Failures and
+    /// successes are sampled separately, so that the rarer result is covered too.
+    public void startSampling(SymmetrySampling sampling) {
+        if (isSampling) {
+            return;
+        }
+        isSampling = true;
+        var failureSamplers = ThreadLocal.withInitial(sampling::newClaimSampler);
+        var successSamplers = ThreadLocal.withInitial(sampling::newClaimSampler);
+        evaluator.setEvaluationListener(evaluation -> {
+            var sampler = (evaluation.isFailure() ? failureSamplers : successSamplers).get();
+            try {
+                for (var permutation : sampler.nextPermutations()) {
+                    var _ = checkUnder(evaluation, permutation.renaming(), permutation::describe);
+                }
+            } catch (MistakeException e) {
+                sampling.recordMismatch(e);
+            }
+        });
     }
 
     @Override
@@ -93,16 +118,7 @@ public final class ClaimSymmetryCheck implements Runnable {
             return;
         }
         for (var swap : symmetrySwaps) {
-            var swappedEvaluation = evaluationUnderSwap(evaluation, swap);
-            if (swappedEvaluation.isFailure() != evaluation.isFailure()) {
-                throw asymmetryError(
-                        evaluation,
-                        swap,
-                        "%s: %s"
-                                .formatted(
-                                        swappedEvaluation.claim(),
-                                        truthValueText(swappedEvaluation)));
-            }
+            var swappedEvaluation = checkUnder(evaluation, swap.images()::of, swap::words);
             if (queuedBindings.add(
                     new ClaimBinding(
                             swappedEvaluation.claim(), swappedEvaluation.witnessCandidates()))) {
@@ -111,30 +127,44 @@ public final class ClaimSymmetryCheck implements Runnable {
         }
     }
 
-    private ClaimEvaluation evaluationUnderSwap(ClaimEvaluation evaluation, Exchange swap) {
-        var permutation = swap.images();
+    /// Returns the permuted evaluation, which must have the same result.
+    private ClaimEvaluation checkUnder(
+            ClaimEvaluation evaluation,
+            UnaryOperator<Object> permutation,
+            Supplier<String> swapDescription) {
+        ClaimEvaluation swappedEvaluation;
         try {
-            var claim = (Claim) permutation.of(evaluation.claim());
+            var claim = (Claim) permutation.apply(evaluation.claim());
             var witnessCandidates = permuteWitnesses(evaluation.witnessCandidates(), permutation);
-            return new ClaimEvaluation(
-                    claim,
-                    witnessCandidates,
-                    evaluator.evaluatesToFailure(claim, witnessCandidates));
+            swappedEvaluation =
+                    new ClaimEvaluation(
+                            claim,
+                            witnessCandidates,
+                            evaluator.evaluatesToFailure(claim, witnessCandidates));
         } catch (MistakeException e) {
-            throw asymmetryError(evaluation, swap, e.mistake().what());
+            throw asymmetryError(evaluation, swapDescription.get(), e.mistake().what());
         }
+        if (swappedEvaluation.isFailure() != evaluation.isFailure()) {
+            throw asymmetryError(
+                    evaluation,
+                    swapDescription.get(),
+                    "%s: %s"
+                            .formatted(
+                                    swappedEvaluation.claim(), truthValueText(swappedEvaluation)));
+        }
+        return swappedEvaluation;
     }
 
     /// Applies a symmetry permutation to the possible witnesses (hosts or packets) of an
     /// existential claim, and returns them in canonical order.
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private static List<?> permuteWitnesses(List<?> witnesses, Images permutation) {
+    private static List<?> permuteWitnesses(List<?> witnesses, UnaryOperator<Object> permutation) {
         if (witnesses.isEmpty()) {
             return witnesses;
         }
         return witnesses.getFirst() instanceof At<?>
-                ? ((Hosts<?>) permutation.of(new Hosts(witnesses))).all()
-                : ((Packets<?>) permutation.of(new Packets(witnesses))).all();
+                ? ((Hosts<?>) permutation.apply(new Hosts(witnesses))).all()
+                : ((Packets<?>) permutation.apply(new Packets(witnesses))).all();
     }
 
     private static String truthValueText(ClaimEvaluation evaluation) {
@@ -144,11 +174,11 @@ public final class ClaimSymmetryCheck implements Runnable {
     }
 
     private static MistakeException asymmetryError(
-            ClaimEvaluation evaluation, Exchange swap, String swappedResultText) {
+            ClaimEvaluation evaluation, String swapDescription, String swappedResultText) {
         return AsymmetryErrors.createMismatchError(
                 evaluation.claim().getClass(),
                 "a claim treats interchangeable hosts or values differently",
-                swap.words(),
+                swapDescription,
                 "%s: %s".formatted(evaluation.claim(), truthValueText(evaluation)),
                 swappedResultText);
     }

@@ -1,8 +1,10 @@
 package dev.ironwright.invariants.agreement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
@@ -273,8 +275,9 @@ class SymmetryAgreementTest {
         }
     }
 
-    /// Returns the reports of two symmetry-reduced searches: one with one worker and
-    /// fingerprints, and one with two workers and exact states. For every third seed, adds a
+    /// Returns the reports of symmetry-reduced searches: one with one worker and
+    /// fingerprints, and one with two workers and exact states. Adds one that evaluates steps
+    /// directly, and one that keeps switching. For every third seed, adds a
     /// slower search that is interrupted and resumed.
     private static List<Report> reports(
             Instance instance, long seed, Findings expected, Path checkpointFolder) {
@@ -286,6 +289,10 @@ class SymmetryAgreementTest {
                         List.of(
                                 Agreement.check(instance, plan),
                                 Agreement.check(instance, plan.withWorkers(2).withStorage(exact))));
+        reports.add(Agreement.check(instance, plan.withOptimizations(Optimizations.DIRECT)));
+        reports.add(
+                Agreement.check(
+                        instance, plan.withWorkers(2).withOptimizations(Optimizations.SWITCHING)));
         if (seed % 3 == 0) {
             reports.add(
                     new SavedSearch(instance, interrupted, expected)
@@ -302,6 +309,13 @@ class SymmetryAgreementTest {
         var report = Agreement.check(instance, plan);
         if (report.verdict() instanceof Verdict.Failed(var mistake, var _)) {
             assertEquals(Mistake.Kind.NOT_SYMMETRIC, mistake.kind(), mistake::what);
+            var directReport =
+                    Agreement.check(instance, plan.withOptimizations(Optimizations.DIRECT));
+            assertEquals(
+                    Mistake.Kind.NOT_SYMMETRIC,
+                    assertInstanceOf(Verdict.Failed.class, directReport.verdict())
+                            .mistake()
+                            .kind());
             return true;
         }
         assertExact(instance, seed, "asymmetric seed=%d network=%s".formatted(seed, network));

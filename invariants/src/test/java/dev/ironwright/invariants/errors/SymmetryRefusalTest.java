@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
@@ -159,6 +160,10 @@ class SymmetryRefusalTest {
     }
 
     private static Report check(Plan.Symmetry symmetry, long many, String... settings) {
+        return check(Plan.DEFAULT.withSymmetry(symmetry).withMany(many), settings);
+    }
+
+    private static Report check(Plan plan, String... settings) {
         var map = new java.util.HashMap<String, String>();
         for (var setting : settings) {
             var parts = setting.split("=", 2);
@@ -166,12 +171,7 @@ class SymmetryRefusalTest {
         }
         var instance = Model.of(Greetings.class).within(map, Optional.empty());
         return Agreement.check(
-                instance,
-                Plan.DEFAULT
-                        .withWorkers(1)
-                        .withSymmetry(symmetry)
-                        .withPartialOrder(Plan.PartialOrder.OFF)
-                        .withMany(many));
+                instance, plan.withWorkers(1).withPartialOrder(Plan.PartialOrder.OFF));
     }
 
     @Test
@@ -198,7 +198,12 @@ class SymmetryRefusalTest {
                 "favourite=IN_CLAIM"
             })
     void asymmetryErrorShowsOriginalAndPermutedResults(String setting) {
-        var report = check(Plan.Symmetry.ON, 1, setting);
+        assertShowsBothResults(check(Plan.Symmetry.ON, 1, setting));
+        var plan = Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON);
+        assertShowsBothResults(check(plan.withOptimizations(Optimizations.DIRECT), setting));
+    }
+
+    private static void assertShowsBothResults(Report report) {
         var failed = (Verdict.Failed) report.verdict();
         var what = failed.mistake().what();
         assertEquals(Mistake.Kind.NOT_SYMMETRIC, failed.mistake().kind(), what);

@@ -50,6 +50,12 @@ public final class ProgressLine {
         }
     }
 
+    /// Prints a line that stays above the progress line.
+    public synchronized void printPermanently(String line) {
+        erase();
+        console.printErr(line);
+    }
+
     /// Erases the progress line.
     public synchronized void erase() {
         if (isVisible) {

@@ -5,6 +5,7 @@ import static dev.ironwright.invariants.report.TextFormat.formatCount;
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.Forecast;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.invariants.internal.check.SymmetryHint;
 import dev.ironwright.invariants.internal.estimate.EstimateDocument;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.launcher.console.ProgressLine;
@@ -20,12 +21,19 @@ public final class ProgressText implements Progress.Listener {
     private static final double MIN_FORECAST_STATES = 2e7;
 
     private final ProgressLine progressLine;
+    private final SymmetryHint symmetryHint;
+    private boolean hasShownHint;
 
     /// The cumulative number of states at each depth.
     private final List<Long> cumulativeStatesByDepth = new ArrayList<>();
 
     public ProgressText(ProgressLine progressLine) {
+        this(progressLine, SymmetryHint.none());
+    }
+
+    public ProgressText(ProgressLine progressLine, SymmetryHint symmetryHint) {
         this.progressLine = progressLine;
+        this.symmetryHint = symmetryHint;
     }
 
     @Override
@@ -34,9 +42,18 @@ public final class ProgressText implements Progress.Listener {
             case Progress.Began _ -> {}
             case Progress.Snapshot snapshot -> {
                 recordStatesAtDepth(snapshot.census());
+                symmetryHint.update(snapshot.census()).ifPresent(this::showSymmetryHintOnce);
                 progressLine.print(() -> describe(snapshot) + forecastSuffix(snapshot.census()));
             }
             case Progress.Ended _ -> progressLine.erase();
+        }
+    }
+
+    private void showSymmetryHintOnce(String saving) {
+        if (!hasShownHint) {
+            hasShownHint = true;
+            progressLine.printPermanently(
+                    "This model declares a symmetry: --symmetry on would explore " + saving + ".");
         }
     }
 

@@ -4,10 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Census;
+import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.invariants.internal.check.SymmetryHint;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.ProcessEnvironment;
 import dev.ironwright.launcher.console.ProgressLine;
+import dev.ironwright.protocols.Default;
+import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.model.Model;
 
 import org.junit.jupiter.api.Test;
 
@@ -29,12 +38,17 @@ class ProgressTextTest {
     /// Returns the progress lines printed for a simulated breadth-first search that advances
     /// one depth per second. `totals` holds the cumulative number of states at each depth.
     private List<String> progressLines(long... totals) {
+        return progressLines(SymmetryHint.none(), totals);
+    }
+
+    private List<String> progressLines(SymmetryHint hint, long... totals) {
+        bytes.reset();
         var stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         var environment =
                 new ProcessEnvironment(
                         Map.of(), Set.of(), ProcessEnvironment.DisplayAvailability.MISSING);
         var line = new ProgressLine(new Console(stream, stream, environment), clock::get);
-        var text = new ProgressText(line);
+        var text = new ProgressText(line, hint);
         for (int level = 1; level <= totals.length; level++) {
             var elapsed = Duration.ofSeconds(level);
             clock.set(elapsed.toNanos());
@@ -64,6 +78,50 @@ class ProgressTextTest {
         assertTrue(
                 lines.getLast().matches(".*64,000,000 distinct .* about .* states in all .*"),
                 lines::toString);
+    }
+
+    record Bounds(@Default("3") int hosts) {}
+
+    record Peer(int count) {}
+
+    static final class Peers implements Protocol<Bounds> {
+        @Override
+        public Setup setup(Bounds bounds) {
+            return new Setup()
+                    .hosts(Peer.class, bounds.hosts, _ -> Outcome.to(new Peer(0)))
+                    .symmetric(Peer.class);
+        }
+
+        record Toggle() implements HostAction<Peer> {
+            @Override
+            public Outcome<Peer> step(Peer self, Local at) {
+                return to(new Peer(1 - self.count));
+            }
+        }
+    }
+
+    private List<String> hintLines(int hostCount, Plan.Symmetry symmetry, long... totals) {
+        var instance = Model.of(Peers.class).within(new Bounds(hostCount));
+        var hint = SymmetryHint.of(instance, Plan.DEFAULT.withSymmetry(symmetry));
+        return progressLines(hint, totals).stream().filter(it -> it.contains("symmetry")).toList();
+    }
+
+    @Test
+    void longSearchSuggestsTheDeclaredSymmetryOnce() {
+        assertEquals(
+                List.of(
+                        "This model declares a symmetry: --symmetry on would explore up to 24 times"
+                                + " fewer states."),
+                hintLines(4, Plan.Symmetry.AUTO, 1, 2, 3, 4, 5, 6, 7));
+    }
+
+    @Test
+    void symmetryIsNotSuggestedIfItIsChosenOrUnlikelyToHelp() {
+        assertEquals(List.of(), hintLines(4, Plan.Symmetry.ON, 1, 2, 3, 4, 5, 6));
+        assertEquals(List.of(), hintLines(4, Plan.Symmetry.OFF, 1, 2, 3, 4, 5, 6));
+        assertEquals(List.of(), hintLines(2, Plan.Symmetry.AUTO, 1, 2, 3, 4, 5, 6), "small group");
+        assertEquals(List.of(), hintLines(4, Plan.Symmetry.AUTO, 1, 2, 3, 4), "short search");
+        assertEquals(List.of(), hintLines(4, Plan.Symmetry.AUTO, 1, 9, 1, 2, 3, 4), "restarted");
     }
 
     @Test

@@ -57,7 +57,8 @@ public final class BannerViewModel {
             ObservableValue<String> disabledReason) {
         return switch (runViewModel.stateProperty().get()) {
             case RunState.Idle _ -> idleBanner(modelName.getValue(), disabledReason.getValue());
-            case RunState.Running runningState -> runningBanner(runningState);
+            case RunState.Running runningState ->
+                    runningBanner(runningState, runViewModel.symmetrySaving());
             case RunState.Finished(var configuredModel, _, _) ->
                     withStartingPoint(
                             configuredModel,
@@ -121,7 +122,8 @@ public final class BannerViewModel {
                 : new Banner(Severity.NEUTRAL, modelName + " cannot run yet", disabledReason, "");
     }
 
-    private static Banner runningBanner(RunState.Running runningState) {
+    private static Banner runningBanner(
+            RunState.Running runningState, Optional<String> symmetrySaving) {
         var modelName = runningState.configuredModel().name();
         var headline =
                 switch (runningState.phase()) {
@@ -139,7 +141,11 @@ public final class BannerViewModel {
                         .orElse("Preparing the initial states.");
         var severity =
                 runningState.phase() == RunState.Phase.PAUSED ? Severity.WAITING : Severity.WORKING;
-        return new Banner(severity, headline, progressText, "");
+        var hintText =
+                symmetrySaving
+                        .map(". Setting Symmetry to on would explore %s."::formatted)
+                        .orElse("");
+        return new Banner(severity, headline, progressText + hintText, "");
     }
 
     private static String startPointSuffix(ConfiguredModel configuredModel) {

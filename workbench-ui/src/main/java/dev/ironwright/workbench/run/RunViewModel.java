@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.run;
 
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.invariants.internal.check.SymmetryHint;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.workbench.run.RunState.Phase;
 import dev.ironwright.workbench.services.BackendServices;
@@ -31,6 +32,8 @@ public final class RunViewModel {
             Bindings.createBooleanBinding(() -> phaseOf(runState.get()) == Phase.PAUSED, runState);
     private final ReadOnlyBooleanWrapper isResultOutdated = new ReadOnlyBooleanWrapper();
     private final SearchHistory searchHistory = new SearchHistory();
+    private SymmetryHint symmetryHint = SymmetryHint.none();
+    private Optional<String> symmetrySaving = Optional.empty();
     private boolean sourceEdited;
     private boolean optionsChanged;
 
@@ -68,6 +71,12 @@ public final class RunViewModel {
         return searchHistory;
     }
 
+    /// Returns what symmetry reduction would save in the running search, if that is worth showing.
+    /// It changes only when the state does.
+    Optional<String> symmetrySaving() {
+        return symmetrySaving;
+    }
+
     /// Starts a search, unless one is running.
     public void startSearch(ConfiguredModel configuredModel) {
         if (runState.get().isRunning()) {
@@ -75,6 +84,8 @@ public final class RunViewModel {
         }
         searchHistory.clear();
         resetOutdated();
+        symmetryHint = SymmetryHint.of(configuredModel.instance(), configuredModel.searchPlan());
+        symmetrySaving = Optional.empty();
         runState.set(new RunState.Running(configuredModel, Phase.ACTIVE, Optional.empty()));
         searchJob.start(
                 (searchControl, onProgress) ->
@@ -174,6 +185,7 @@ public final class RunViewModel {
     private void showProgress(Progress.Snapshot snapshot) {
         if (runState.get() instanceof RunState.Running(var configuredModel, var phase, _)) {
             searchHistory.addSample(snapshot.census());
+            symmetrySaving = symmetryHint.update(snapshot.census());
             runState.set(new RunState.Running(configuredModel, phase, Optional.of(snapshot)));
         }
     }

@@ -1,9 +1,19 @@
 package dev.ironwright.workbench.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.Census;
+import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.protocols.Default;
+import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.model.Model;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 
@@ -13,6 +23,8 @@ import javafx.beans.property.SimpleStringProperty;
 
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Optional;
 
 class BannerViewModelTest {
@@ -74,6 +86,50 @@ class BannerViewModelTest {
         run.markOutdated();
         assertEquals("Before your last changes: " + HOLDS, headline());
         assertEquals(Severity.NEUTRAL, banner.banner().get().severity());
+    }
+
+    record PeerBounds(@Default("3") int hosts) {}
+
+    record Peer(int count) {}
+
+    static final class Peers implements Protocol<PeerBounds> {
+        @Override
+        public Setup setup(PeerBounds bounds) {
+            return new Setup()
+                    .hosts(Peer.class, bounds.hosts, _ -> Outcome.to(new Peer(0)))
+                    .symmetric(Peer.class);
+        }
+
+        record Toggle() implements HostAction<Peer> {
+            @Override
+            public Outcome<Peer> step(Peer self, Local at) {
+                return to(new Peer(1 - self.count));
+            }
+        }
+    }
+
+    @Test
+    void bannerOfALongSearchSuggestsTheDeclaredSymmetry() {
+        var detailTexts = new ArrayList<String>();
+        var census = new Census(1000, 2000, 5, 500, 1, Duration.ofSeconds(6));
+        var longRun =
+                new RunViewModel(
+                        (_, _, listener) -> {
+                            listener.on(new Progress.Snapshot(Progress.Phase.SEARCH, census, 1));
+                            executors.runFxTasks();
+                            return Relays.withoutLiveness(Relays.report(new Verdict.Holds()));
+                        },
+                        executors.threads());
+        var longBanner = new BannerViewModel(longRun, modelName, disabledReason, pageBanner);
+        longBanner.banner().subscribe(it -> detailTexts.add(it.detailText()));
+
+        longRun.startSearch(
+                Relays.subject().atBoundsOf(Model.of(Peers.class).within(new PeerBounds(3))));
+        executors.runBackgroundTasks();
+
+        assertTrue(
+                detailTexts.getLast().endsWith("would explore up to 6 times fewer states."),
+                detailTexts::toString);
     }
 
     private String headline() {

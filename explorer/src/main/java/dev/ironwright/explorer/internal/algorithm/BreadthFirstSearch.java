@@ -3,7 +3,6 @@ package dev.ironwright.explorer.internal.algorithm;
 import dev.ironwright.explorer.Census;
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.Footprint;
-import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.SymmetryUse;
@@ -13,7 +12,6 @@ import dev.ironwright.explorer.checkpoint.Manifest.SearchCounts;
 import dev.ironwright.explorer.direct.ActionOutcomeCounters;
 import dev.ironwright.explorer.direct.SlotInterningPolicy;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
-import dev.ironwright.explorer.rows.Channel;
 import dev.ironwright.explorer.search.Frontier;
 import dev.ironwright.explorer.search.InitialStateFilter;
 import dev.ironwright.explorer.search.MemoryLimit;
@@ -38,7 +36,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Parallel breadth-first search, which finds shortest counterexamples.
 ///
@@ -52,9 +49,6 @@ final class BreadthFirstSearch implements SearchAlgorithm {
 
     private static final int MIN_STATES_PER_CHUNK = 64;
 
-    /// The number of channel contents from which states store their packets as bits.
-    private static final int PACKET_BITSET_THRESHOLD = 1 << 9;
-
     private final Tables transitionTables;
     private final SearchContext context;
     private final FingerprintSet visitedStates;
@@ -63,7 +57,7 @@ final class BreadthFirstSearch implements SearchAlgorithm {
     private final SearchLimits limits;
     private final StateReduction reduction;
     private final SlotInterningPolicy interningPolicy;
-    private boolean mayUsePacketBitsets;
+    private final SuccessorPathSelector pathSelector;
     private final SearchFindings findings;
     private final List<SearchWorker> workers;
     private final List<int[]> initialStates = new ArrayList<>();
@@ -104,15 +98,6 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                         this::distinctStateCount,
                         () -> visitedStates.memoryBytes() + stateLog.ramBackedFileBytes());
         this.reduction = reduction;
-        boolean needsInternedValues =
-                reduction.needsInternedValues() || checkpointSaver.isPresent();
-        mayUsePacketBitsets = !needsInternedValues;
-        interningPolicy =
-                new SlotInterningPolicy(
-                        transitionTables,
-                        !needsInternedValues
-                                && context.claimMonitor().supportsDirect()
-                                && plan.optimizations() != Optimizations.TABLES);
         findings = context.newFindings();
         var monitor = context.claimMonitor();
         workers =
@@ -121,6 +106,8 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                                 reduction.newWorker(
                                         monitor, visitedStates, findings, plan.deadlock()))
                         .toList();
+        pathSelector = new SuccessorPathSelector(context, reduction, workers);
+        interningPolicy = pathSelector.interningPolicy();
     }
 
     @Override
@@ -154,6 +141,9 @@ final class BreadthFirstSearch implements SearchAlgorithm {
         enterPhase(Progress.Phase.SEARCH);
         saveCheckpoint();
         expandLevels(pool);
+        if (checkpointSaver.isEmpty()) {
+            pool.runAndWait(() -> reduction.finishVerification(distinctStateCount()), () -> {});
+        }
         saveCheckpoint();
     }
 
@@ -226,9 +216,11 @@ final class BreadthFirstSearch implements SearchAlgorithm {
     /// and false if a search limit or an error in the model stopped the search.
     private boolean finishLevel(WorkerPool pool) {
         while (!frontier.isExhausted()) {
-            enableBitsetsIfUseful();
-            if (interningPolicy.isDecisionDue(distinctStateCount())) {
-                pool.runAndWait(this::chooseUninternedSlots, this::pollLimitsAndProgress);
+            pathSelector.enableBitsetsIfUseful();
+            if (pathSelector.isSlotChangeDue(distinctStateCount(), frontier.hasStarted())) {
+                pool.runAndWait(
+                        () -> pathSelector.changeDirectSlots(distinctStateCount(), depth),
+                        this::pollLimitsAndProgress);
             }
             stateLayout = expandFrontier(pool);
             pool.runAndWait(this::verifyStoredValues, this::pollLimitsAndProgress);
@@ -264,26 +256,11 @@ final class BreadthFirstSearch implements SearchAlgorithm {
 
     private void verifyStoredValues() {
         transitionTables.verify();
+        if (checkpointSaver.isEmpty()) {
+            reduction.budgetVerification(distinctStateCount());
+        }
         reduction.verifyAssumptions();
         interningPolicy.verifyValuesHashable();
-    }
-
-    private void enableBitsetsIfUseful() {
-        if (mayUsePacketBitsets
-                && workers.getFirst().supportsPacketBitsets()
-                && Stream.of(transitionTables.channels()).mapToInt(Channel::size).sum()
-                        >= transitionTables.optimizations().threshold(PACKET_BITSET_THRESHOLD, 4)
-                && context.claimMonitor().supportsBits()) {
-            mayUsePacketBitsets = false;
-            workers.forEach(SearchWorker::allowPacketBitsets);
-        }
-    }
-
-    private void chooseUninternedSlots() {
-        var newSlots = interningPolicy.applyPendingChange(distinctStateCount());
-        for (var worker : workers) {
-            newSlots.ifPresent(slots -> worker.setUninternedSlots(slots, interningPolicy));
-        }
     }
 
     private PackedLayout expandFrontier(WorkerPool pool) {
@@ -395,7 +372,7 @@ final class BreadthFirstSearch implements SearchAlgorithm {
         return isWithinLimits()
                 && !isCheckpointDue()
                 && findings.modelFailure().isEmpty()
-                && !interningPolicy.isDecisionDue(distinctStateCount())
+                && !pathSelector.isSlotChangeDue(distinctStateCount(), true)
                 && !interningPolicy.mayHaveMergedStates();
     }
 

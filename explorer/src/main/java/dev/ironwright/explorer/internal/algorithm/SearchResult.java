@@ -44,8 +44,8 @@ import java.util.function.Supplier;
 /// computed.
 public final class SearchResult {
 
-    private static final Set<Mistake.Kind> IMPURITY_ERROR_KINDS =
-            Set.of(Mistake.Kind.UNSTABLE, Mistake.Kind.MUTABLE_STATE);
+    private static final Set<Mistake.Kind> REPLAY_ERROR_KINDS =
+            Set.of(Mistake.Kind.UNSTABLE, Mistake.Kind.MUTABLE_STATE, Mistake.Kind.NOT_SYMMETRIC);
 
     private final Tables transitionTables;
     private final Monitor claimMonitor;
@@ -189,12 +189,12 @@ public final class SearchResult {
     }
 
     /// Runs a task that replays a trace, and returns its result. If the replay shows that an
-    /// action of the model is not a pure function, records that error and returns empty.
+    /// action of the model is impure or asymmetric, records that error and returns empty.
     private <T> Optional<T> tryReplay(Supplier<T> replayTask) {
         try {
             return Optional.of(replayTask.get());
         } catch (MistakeException e) {
-            if (!IMPURITY_ERROR_KINDS.contains(e.mistake().kind())) {
+            if (!REPLAY_ERROR_KINDS.contains(e.mistake().kind())) {
                 throw e;
             }
             findings.recordFailure(new SearchFindings.ModelFailure(e.mistake(), -1, -1));

@@ -5,7 +5,6 @@ import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
-import dev.ironwright.explorer.internal.trace.SymmetryPathBuilder;
 import dev.ironwright.explorer.partialorder.PartialOrderReducer;
 import dev.ironwright.explorer.search.ExactKeyWorker;
 import dev.ironwright.explorer.search.Monitor;
@@ -15,12 +14,9 @@ import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.search.StateObserver;
-import dev.ironwright.explorer.search.SymmetryWorker;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
-import dev.ironwright.explorer.symmetry.Symmetry;
 import dev.ironwright.explorer.tables.Arrival;
-import dev.ironwright.explorer.tables.Equivariance;
 import dev.ironwright.explorer.tables.Tables;
 
 import java.util.List;
@@ -41,7 +37,7 @@ interface StateReduction {
                         : Optional.<StateTree>empty();
         boolean hasSymmetry = !transitionTables.instance().setup().symmetries().isEmpty();
         if (plan.symmetry() == Plan.Symmetry.ON && hasSymmetry) {
-            return SymmetryReduction.of(transitionTables, context.claimMonitor(), exactStateTree);
+            return new SymmetryReduction(transitionTables, context.claimMonitor(), exactStateTree);
         }
         return exactStateTree
                 .<StateReduction>map(it -> new ExactComparison(it, transitionTables))
@@ -69,6 +65,24 @@ interface StateReduction {
         return true;
     }
 
+    /// Returns true if slots may become direct.
+    default boolean allowsDirectSlots() {
+        return !needsInternedValues();
+    }
+
+    /// Returns the same number for slots that must become direct together.
+    default int groupOfSlot(int slot) {
+        return slot;
+    }
+
+    /// Returns false if the direct slots may change only before a level is expanded.
+    default boolean allowsSlotChangeWithinLevel() {
+        return true;
+    }
+
+    /// Called when the direct slots change, with the depth of the level to expand.
+    default void onSlotChange(int depth) {}
+
     /// Returns the state to store instead of the given one.
     int[] representativeState(int[] state);
 
@@ -82,6 +96,12 @@ interface StateReduction {
     ///
     /// @throws dev.ironwright.protocols.model.MistakeException if the model violates them
     default void verifyAssumptions() {}
+
+    /// Lets [#verifyAssumptions] postpone checks that cost more than the search so far.
+    default void budgetVerification(long stateCount) {}
+
+    /// Runs the postponed checks at the end of a search, if they are affordable.
+    default void finishVerification(long stateCount) {}
 
     PathBuilder newPathBuilder(PredecessorLookup predecessorLookup, List<int[]> initialStates);
 
@@ -180,97 +200,6 @@ interface StateReduction {
         public PathBuilder newPathBuilder(
                 PredecessorLookup predecessorLookup, List<int[]> initialStates) {
             return new PathBuilder(transitionTables, predecessorLookup, initialStates);
-        }
-    }
-
-    /// Symmetry reduction: one canonical state represents all of its permutations.
-    ///
-    /// @param exactStateTree provides collision-free keys, if the search is exact
-    record SymmetryReduction(
-            Symmetry symmetry,
-            Tables transitionTables,
-            Monitor claimMonitor,
-            Equivariance equivarianceChecker,
-            Optional<StateTree> exactStateTree)
-            implements StateReduction {
-
-        static SymmetryReduction of(
-                Tables transitionTables, Monitor claimMonitor, Optional<StateTree> exactStateTree) {
-            var symmetry = new Symmetry(transitionTables);
-            var equivarianceChecker = new Equivariance(transitionTables, symmetry.exchanges());
-            claimMonitor.expect(symmetry);
-            return new SymmetryReduction(
-                    symmetry, transitionTables, claimMonitor, equivarianceChecker, exactStateTree);
-        }
-
-        @Override
-        public SearchWorker newWorker(
-                Monitor workerMonitor,
-                VisitedSet visitedStates,
-                SearchFindings findings,
-                boolean checksDeadlock) {
-            var symmetryKeys = SymmetryWorker.SymmetryClassKeys.of(symmetry, exactStateTree);
-            return new SymmetryWorker(
-                    symmetryKeys,
-                    transitionTables,
-                    workerMonitor,
-                    visitedStates,
-                    findings,
-                    checksDeadlock);
-        }
-
-        @Override
-        public long visitedSetKey(int[] state, Tables transitionTables) {
-            return exactStateTree
-                    .map(it -> it.stateKey(state))
-                    .orElseGet(() -> transitionTables.fingerprint(state));
-        }
-
-        @Override
-        public long heapBytes() {
-            return exactStateTree.map(StateTree::memoryBytes).orElse(0L);
-        }
-
-        @Override
-        public int[] representativeState(int[] state) {
-            var canonicalizer = symmetry.canonical();
-            var _ = canonicalizer.find(state);
-            return canonicalizer.state();
-        }
-
-        @Override
-        public void validateInitialStates(List<int[]> initialStates) {
-            symmetry.checkClosed(initialStates);
-        }
-
-        @Override
-        public void verifyAssumptions() {
-            equivarianceChecker.checkNewResults();
-            claimMonitor.checkSymmetry();
-        }
-
-        @Override
-        public PathBuilder newPathBuilder(
-                PredecessorLookup predecessorLookup, List<int[]> initialStates) {
-            return new SymmetryPathBuilder(
-                    symmetry, transitionTables, predecessorLookup, initialStates);
-        }
-
-        @Override
-        public SymmetryUse symmetryUse() {
-            int uncheckedStepCount = equivarianceChecker.uncheckedCount();
-            var permutationsClause =
-                    uncheckedStepCount == 0
-                            ? "including all of their permutations."
-                            : "but %,d permuted steps were not checked."
-                                    .formatted(uncheckedStepCount);
-            return new SymmetryUse(
-                    true,
-                    "%,d steps were checked for symmetry in the %s, %s"
-                            .formatted(
-                                    equivarianceChecker.comparedCount(),
-                                    symmetry.words(),
-                                    permutationsClause));
         }
     }
 

@@ -84,7 +84,7 @@ public class PathBuilder {
 
     /// Extends a path by the transition with this index in its last state.
     public void appendTransition(StatePath path, int transitionIndex) {
-        var replayedStep = replayTransition(path.lastState(), transitionIndex);
+        var replayedStep = replayTransition(path, transitionIndex);
         path.states.add(replayedStep.stateAfter);
         path.events.add(replayedStep.event);
     }
@@ -93,8 +93,13 @@ public class PathBuilder {
     @SuppressWarnings("ArrayRecordComponent")
     record ReplayedStep(Event event, int[] stateAfter) {}
 
+    /// Replays a stored transition from the end of a path.
+    ReplayedStep replayTransition(StatePath path, int transitionIndex) {
+        return applyTransition(path.lastState(), transitionIndex);
+    }
+
     /// Applies the transition with this index to a state.
-    ReplayedStep replayTransition(int[] state, int transitionIndex) {
+    final ReplayedStep applyTransition(int[] state, int transitionIndex) {
         int transitionRowCount = transitionTables.rowsOf(state, transitionRows);
         int indexWithinRow = transitionIndex;
         for (int rowIndex = 0; rowIndex < transitionRowCount; rowIndex++) {

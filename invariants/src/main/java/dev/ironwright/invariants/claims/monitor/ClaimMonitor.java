@@ -13,7 +13,6 @@ import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.CacheAudit;
 import dev.ironwright.invariants.claims.CacheSettings;
 import dev.ironwright.invariants.claims.ClaimCache;
-import dev.ironwright.invariants.claims.ClaimSymmetryCheck;
 import dev.ironwright.invariants.claims.FailingBinding;
 import dev.ironwright.invariants.claims.SlowClaimException;
 import dev.ironwright.invariants.claims.cache.CacheContext;
@@ -64,7 +63,7 @@ public final class ClaimMonitor implements InternalMonitor {
     private final RefinementChecker[] allRefinements;
     private final ReachabilityGoals goalTables;
     private final CachedClaimChecker[] finalStateClaims;
-    private List<Runnable> symmetryChecks = List.of();
+    private Optional<SymmetryChecks> symmetryChecks = Optional.empty();
 
     /// True while every expanded state satisfies all invariants, which [#nextViolation]
     /// relies on.
@@ -134,27 +133,19 @@ public final class ClaimMonitor implements InternalMonitor {
 
     @Override
     public void expect(Symmetry symmetry) {
-        var symmetrySwaps = symmetry.exchanges();
-        var claimChecks =
-                Stream.of(claimTables)
-                        .flatMap(CachedClaimChecker::evaluators)
-                        .<Runnable>map(it -> ClaimSymmetryCheck.startRecording(it, symmetrySwaps));
-        var refinementChecks =
-                refinementsByClaimIndex.values().stream()
-                        .<Runnable>map(it -> it.startSymmetryCheck(symmetrySwaps));
-        symmetryChecks = Stream.concat(claimChecks, refinementChecks).toList();
+        symmetryChecks = Optional.of(new SymmetryChecks(symmetry, claimTables, allRefinements));
     }
 
     @Override
     public void checkSymmetry() {
         synchronized (transitionTables) {
-            symmetryChecks.forEach(Runnable::run);
+            symmetryChecks.ifPresent(SymmetryChecks::checkRecordedEvaluations);
         }
     }
 
     @Override
     public boolean supportsDirect() {
-        return true;
+        return symmetryChecks.map(SymmetryChecks::supportsDirectSlots).orElse(true);
     }
 
     /// Goals that have been reached are not evaluated again.
@@ -170,6 +161,8 @@ public final class ClaimMonitor implements InternalMonitor {
 
     @Override
     public Monitor direct(SlotValues slotValues) {
+        symmetryChecks.ifPresent(
+                it -> it.sampleClaimsReading(slotValues, transitionTables.firstChannelSlot()));
         return new UncachedClaimMonitor(transitionTables, this, slotValues);
     }
 

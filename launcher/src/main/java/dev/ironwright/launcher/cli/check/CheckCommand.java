@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.invariants.internal.check.SymmetryHint;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.invariants.report.ModelDescriptions;
@@ -211,7 +212,10 @@ public final class CheckCommand implements Command {
                         searchControl,
                         progressLine ->
                                 modelCheck.runAndAdvise(
-                                        searchControl, new ProgressText(progressLine)));
+                                        searchControl,
+                                        new ProgressText(
+                                                progressLine,
+                                                SymmetryHint.of(instance, searchPlan))));
         var requestedPlan =
                 checkRun.checkArguments
                         .searchPlan()

@@ -1,0 +1,220 @@
+package dev.ironwright.explorer.symmetry;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableIntArray;
+
+import dev.ironwright.protocols.model.MistakeException;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/// Selects the directly evaluated steps and claims that are compared with their permutations.
+///
+/// Unlike cached evaluations, these are as numerous as states, so comparing them all would cost
+/// more than the reduction saves. Each [Sampler] selects everything at first, and then a random
+/// sample whose rate falls to a constant.
+public final class SymmetrySampling {
+
+    /// The largest group whose permutations are all tried at first, instead of its generators.
+    private static final int MAX_ENUMERATED_GROUP_ORDER = 48;
+
+    /// The number of comparisons that a sampler spends before it starts to skip.
+    private static final int INITIAL_COMPARISONS = 1 << 12;
+
+    /// The mean distance between samples grows by one after this many candidates.
+    private static final int CANDIDATES_PER_INTERVAL_STEP = 1 << 9;
+
+    private static final int MAX_SAMPLE_INTERVAL = 128;
+
+    private final InterchangeableValues points;
+    private final Function<int[], UnaryOperator<Object>> renamingFactory;
+    private final boolean neverSkips;
+    private final boolean enumeratesGroup;
+    private final List<ValuePermutation> initialPermutations;
+    private final Queue<Sampler> stateSamplers = new ConcurrentLinkedQueue<>();
+    private final Queue<Sampler> claimSamplers = new ConcurrentLinkedQueue<>();
+    private final AtomicReference<Optional<MistakeException>> firstMismatch =
+            new AtomicReference<>(Optional.empty());
+
+    /// A permutation that applies to model values.
+    ///
+    /// @param movedPoints the hosts and values that it moves
+    /// @param pointImages the index of the image of each point
+    public record ValuePermutation(
+            List<Object> movedPoints,
+            ImmutableIntArray pointImages,
+            UnaryOperator<Object> renaming) {
+
+        /// Names the moved hosts and values, for messages.
+        public String describe() {
+            var names = Lists.transform(movedPoints, Object::toString);
+            return String.join(", ", names.subList(0, names.size() - 1))
+                    + " and "
+                    + names.getLast();
+        }
+    }
+
+    /// Selects from one sequence of candidates. Not thread-safe.
+    public final class Sampler {
+        private final SplittableRandom random;
+        private long candidateCount;
+        private long selectedCount;
+        private boolean isComplete = enumeratesGroup;
+
+        private Sampler(long seed) {
+            random = new SplittableRandom(seed);
+        }
+
+        /// Returns the permutations under which to check the next candidate, usually none.
+        public List<ValuePermutation> nextPermutations() {
+            candidateCount++;
+            if (neverSkips || candidateCount * initialPermutations.size() <= INITIAL_COMPARISONS) {
+                selectedCount++;
+                return enumeratesGroup
+                        ? initialPermutations
+                        : Lists.newArrayList(
+                                Iterables.concat(initialPermutations, randomPermutation()));
+            }
+            isComplete = false;
+            long interval = 1 + candidateCount / CANDIDATES_PER_INTERVAL_STEP;
+            if (random.nextInt((int) Math.min(interval, MAX_SAMPLE_INTERVAL)) != 0) {
+                return List.of();
+            }
+            selectedCount++;
+            return randomPermutation();
+        }
+
+        /// Returns one random permutation other than the identity, or none if there is none.
+        List<ValuePermutation> randomPermutation() {
+            if (enumeratesGroup) {
+                return initialPermutations.isEmpty()
+                        ? List.of()
+                        : List.of(
+                                initialPermutations.get(
+                                        random.nextInt(initialPermutations.size())));
+            }
+            var pointImages = IntStream.range(0, points.size()).toArray();
+            int groupStart = 0;
+            for (int point = 1; point < pointImages.length; point++) {
+                groupStart = points.canSwapWithNext(point - 1) ? groupStart : point;
+                swap(pointImages, point, random.nextInt(groupStart, point + 1));
+            }
+            var permutation = toValuePermutation(pointImages);
+            return permutation.movedPoints.isEmpty() ? randomPermutation() : List.of(permutation);
+        }
+    }
+
+    /// @param renamingFactory returns the renaming for the given image of each point
+    SymmetrySampling(
+            InterchangeableValues points,
+            Function<int[], UnaryOperator<Object>> renamingFactory,
+            double groupOrder,
+            boolean neverSkips) {
+        this.points = points;
+        this.renamingFactory = renamingFactory;
+        this.neverSkips = neverSkips;
+        enumeratesGroup = groupOrder <= MAX_ENUMERATED_GROUP_ORDER;
+        initialPermutations = listInitialPermutations();
+    }
+
+    /// Returns the generators, followed by the rest of a small group without the identity.
+    private List<ValuePermutation> listInitialPermutations() {
+        var identity = ImmutableIntArray.copyOf(IntStream.range(0, points.size()));
+        var permutations = new ArrayList<>(List.of(identity));
+        var knownPermutations = new HashSet<>(permutations);
+        for (int i = 0; i < (enumeratesGroup ? permutations.size() : 1); i++) {
+            for (int point : points.generatorIndexes().toArray()) {
+                var pointImages = permutations.get(i).toArray();
+                swap(pointImages, point, point + 1);
+                if (knownPermutations.add(ImmutableIntArray.copyOf(pointImages))) {
+                    permutations.add(ImmutableIntArray.copyOf(pointImages));
+                }
+            }
+        }
+        return permutations.stream().skip(1).map(it -> toValuePermutation(it.toArray())).toList();
+    }
+
+    private static void swap(int[] values, int firstIndex, int secondIndex) {
+        int firstValue = values[firstIndex];
+        values[firstIndex] = values[secondIndex];
+        values[secondIndex] = firstValue;
+    }
+
+    private ValuePermutation toValuePermutation(int[] pointImages) {
+        var movedPoints =
+                IntStream.range(0, pointImages.length)
+                        .filter(point -> pointImages[point] != point)
+                        .mapToObj(points.elements()::get)
+                        .toList();
+        return new ValuePermutation(
+                movedPoints,
+                ImmutableIntArray.copyOf(pointImages),
+                renamingFactory.apply(pointImages));
+    }
+
+    /// Returns a sampler of the states whose steps are checked.
+    public Sampler newStateSampler() {
+        return newSampler(stateSamplers);
+    }
+
+    /// Returns a sampler of the evaluations of a claim.
+    public Sampler newClaimSampler() {
+        return newSampler(claimSamplers);
+    }
+
+    private Sampler newSampler(Collection<Sampler> samplers) {
+        var sampler = new Sampler(samplers.size());
+        samplers.add(sampler);
+        return sampler;
+    }
+
+    /// Records an asymmetry that a worker has found, for [#throwIfAsymmetric].
+    public void recordMismatch(MistakeException mismatch) {
+        firstMismatch.updateAndGet(earlier -> earlier.or(() -> Optional.of(mismatch)));
+    }
+
+    /// Throws the first recorded asymmetry, if there is one.
+    public void throwIfAsymmetric() {
+        var mismatch = firstMismatch.get();
+        if (mismatch.isPresent()) {
+            throw mismatch.get();
+        }
+    }
+
+    /// Describes what was checked, or returns empty if no step was evaluated directly. The
+    /// workers must be paused.
+    public Optional<String> describeSample() {
+        if (stateSamplers.isEmpty()) {
+            return Optional.empty();
+        }
+        if (stateSamplers.stream().allMatch(sampler -> sampler.isComplete)
+                && claimSamplers.stream().allMatch(sampler -> sampler.isComplete)) {
+            return Optional.of(
+                    "All directly evaluated steps and claims were checked under every"
+                            + " permutation.");
+        }
+        return Optional.of(
+                ("Directly evaluated steps and claims were only sampled: the steps of %s states"
+                                + " and %s claim evaluations were checked, under some"
+                                + " permutations.")
+                        .formatted(describeShare(stateSamplers), describeShare(claimSamplers)));
+    }
+
+    private static String describeShare(Collection<Sampler> samplers) {
+        return "%,d of %,d"
+                .formatted(
+                        samplers.stream().mapToLong(sampler -> sampler.selectedCount).sum(),
+                        samplers.stream().mapToLong(sampler -> sampler.candidateCount).sum());
+    }
+}

@@ -1,0 +1,62 @@
+package dev.ironwright.invariants.claims.monitor;
+
+import dev.ironwright.explorer.symmetry.Symmetry;
+import dev.ironwright.explorer.symmetry.SymmetrySampling;
+import dev.ironwright.explorer.tables.SlotValues;
+import dev.ironwright.invariants.claims.ClaimSymmetryCheck;
+import dev.ironwright.invariants.claims.cache.CachedClaimChecker;
+import dev.ironwright.invariants.claims.refinement.RefinementChecker;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Verifies the declared symmetry for all claims and refinements of one search.
+final class SymmetryChecks {
+
+    private final SymmetrySampling sampling;
+    private final List<CheckedClaim> checkedClaims;
+    private final List<Runnable> refinementChecks;
+
+    private record CheckedClaim(CachedClaimChecker claimTable, ClaimSymmetryCheck check) {}
+
+    /// Starts recording the evaluations.
+    SymmetryChecks(
+            Symmetry symmetry, CachedClaimChecker[] claimTables, RefinementChecker[] refinements) {
+        sampling = symmetry.sampling();
+        var swaps = symmetry.exchanges();
+        checkedClaims =
+                Stream.of(claimTables)
+                        .flatMap(claimTable ->
+                                claimTable
+                                        .evaluators()
+                                        .map(it -> ClaimSymmetryCheck.startRecording(it, swaps))
+                                        .map(check -> new CheckedClaim(claimTable, check)))
+                        .toList();
+        refinementChecks = Stream.of(refinements).map(it -> it.startSymmetryCheck(swaps)).toList();
+    }
+
+    /// Refinements are verified on state vectors, which must not contain temporary ids.
+    boolean supportsDirectSlots() {
+        return refinementChecks.isEmpty();
+    }
+
+    /// Checks only a sample of the claims that read a direct slot from now on.
+    ///
+    /// @param slotCount the number of slots that are not channels
+    void sampleClaimsReading(SlotValues slotValues, int slotCount) {
+        for (var claim : checkedClaims) {
+            if (IntStream.range(0, slotCount)
+                    .filter(slotValues::isDirect)
+                    .anyMatch(claim.claimTable.firstUncachedCheck()::readsSlot)) {
+                claim.check.startSampling(sampling);
+            }
+        }
+    }
+
+    /// Checks the evaluations that were recorded since the last call.
+    void checkRecordedEvaluations() {
+        checkedClaims.forEach(claim -> claim.check.run());
+        refinementChecks.forEach(Runnable::run);
+    }
+}
