@@ -116,11 +116,13 @@ class KeptExplorationsWindowTest {
             window.close("stays");
             window.screenshot("63-notes");
             window.click("#answer-2");
+            window.until("the dialog to close", () -> window.all("#answer-cancel").isEmpty());
             settle(window);
             assertEquals(List.of("mine"), current(window).notes());
             window.chooseScenario(other);
             window.click("#save-scenario");
             window.click("#answer-cancel");
+            window.until("the dialog to close", () -> window.all("#answer-cancel").isEmpty());
             assertEquals("Another one\n", Files.readString(other));
             window.click("#save-scenario");
             window.click("#answer-2");
