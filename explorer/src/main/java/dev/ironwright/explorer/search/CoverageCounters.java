@@ -23,7 +23,6 @@ import java.util.Optional;
 public final class CoverageCounters {
 
     private long[] visitCountByRow = new long[64];
-    private long[] visitCountByRowGroup = new long[64];
     private final List<CountedRowGroup> countedRowGroups = new ArrayList<>();
     private final List<Runnable> flushTasks = new ArrayList<>();
     private final long[] newStatesByAction;
@@ -56,11 +55,8 @@ public final class CoverageCounters {
 
     /// Registers rows that share one visit counter.
     CountedRowGroup registerRowGroup(List<Row> transitionRows) {
-        var rowGroup = new CountedRowGroup(countedRowGroups.size(), new Bundle(transitionRows));
+        var rowGroup = new CountedRowGroup(new Bundle(transitionRows));
         countedRowGroups.add(rowGroup);
-        if (rowGroup.counterId() == visitCountByRowGroup.length) {
-            visitCountByRowGroup = Arrays.copyOf(visitCountByRowGroup, 2 * rowGroup.counterId());
-        }
         return rowGroup;
     }
 
@@ -69,21 +65,15 @@ public final class CoverageCounters {
         flushTasks.add(task);
     }
 
-    void countGroupVisit(CountedRowGroup rowGroup) {
-        visitCountByRowGroup[rowGroup.counterId()]++;
-    }
-
     /// Adds the bundle counters to the row counters. Must be called before they are read.
     public void flushGroupCounts() {
         flushTasks.forEach(Runnable::run);
         for (var rowGroup : countedRowGroups) {
-            rowGroup.transitions()
+            rowGroup.transitions
                     .allRows()
                     .forEach(transitionRow ->
-                            countRowVisits(
-                                    transitionRow.id(),
-                                    visitCountByRowGroup[rowGroup.counterId()]));
-            visitCountByRowGroup[rowGroup.counterId()] = 0;
+                            countRowVisits(transitionRow.id(), rowGroup.visitCount));
+            rowGroup.visitCount = 0;
         }
     }
 

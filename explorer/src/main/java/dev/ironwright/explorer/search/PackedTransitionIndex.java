@@ -241,7 +241,7 @@ final class PackedTransitionIndex {
             } else {
                 var rowGroup =
                         rowGroupFor(lookupGroup, lookupGroup.extractKey(chunk, stateIndex), state);
-                coverageCounters.countGroupVisit(rowGroup);
+                rowGroup.visitCount++;
                 if (rowGroup.transitions.size() > 0) {
                     enabledTransitions.addGroup(rowGroup.transitions);
                 }
@@ -276,7 +276,13 @@ final class PackedTransitionIndex {
         return rowGroup;
     }
 
-    /// Transition-table rows that are looked up together, with the id of their shared visit
-    /// counter.
-    record CountedRowGroup(int counterId, Bundle transitions) {}
+    /// Transition-table rows that are looked up together, with their shared visit counter.
+    static final class CountedRowGroup {
+        final Bundle transitions;
+        long visitCount;
+
+        CountedRowGroup(Bundle transitions) {
+            this.transitions = transitions;
+        }
+    }
 }

@@ -29,9 +29,10 @@ public final class FingerprintSet implements VisitedSet {
     static final int SEGMENT_COUNT = 1 << SEGMENT_BITS;
     private static final long INITIAL_SLOTS_PER_SEGMENT = 1 << 9;
 
-    /// The slot count at which a segment switches to huge pages.
+    /// The slot count at which a segment switches to huge pages: when it fills half of one. The
+    /// set is then far larger than the TLB covers with small pages.
     private static final long HUGE_PAGE_SLOTS =
-            ReservedMemory.HUGE_PAGE_BYTES / JAVA_LONG.byteSize();
+            ReservedMemory.HUGE_PAGE_BYTES / 2 / JAVA_LONG.byteSize();
 
     /// Segments up to this size (1 GiB in total) are tuned for speed, larger ones for memory.
     private static final long SMALL_SEGMENT_SLOTS = 1 << 21;
@@ -48,7 +49,7 @@ public final class FingerprintSet implements VisitedSet {
     private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     /// `HASH_MULTIPLIER * SPREAD_INVERSE` is 1.
-    private static final long HASH_MULTIPLIER_INVERSE = 0xF1DE83E19937733DL;
+    static final long HASH_MULTIPLIER_INVERSE = 0xF1DE83E19937733DL;
 
     private static final long EMPTY_SLOT = 0;
     private static final VarHandle LONG_ACCESS_HANDLE = JAVA_LONG.varHandle();
@@ -95,6 +96,12 @@ public final class FingerprintSet implements VisitedSet {
         for (int segmentIndex = 0; segmentIndex < SEGMENT_COUNT; segmentIndex++) {
             slotCountBySegment.set(segmentIndex, INITIAL_SLOTS_PER_SEGMENT);
         }
+    }
+
+    /// Links the native functions that a set needs, which is slow the first time. Calling this
+    /// is optional, and lets a thread do so while it would otherwise wait.
+    public static void linkNativeFunctions() {
+        ReservedMemory.linkNativeFunctions();
     }
 
     /// Adds a fingerprint. If it is new, exactly one of the threads that add it gets true.

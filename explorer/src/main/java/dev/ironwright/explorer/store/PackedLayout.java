@@ -12,6 +12,10 @@ public final class PackedLayout {
     private final int[] fieldShifts;
     private final int[] fieldWidths;
     private final long[] fieldMasks;
+
+    /// Word `w` holds the slots from `firstSlotOfWord[w]` to before `firstSlotOfWord[w + 1]`.
+    private final int[] firstSlotOfWord;
+
     private final int slotCount;
     private final int wordCount;
 
@@ -45,6 +49,11 @@ public final class PackedLayout {
             freeBits -= fieldWidth;
         }
         wordCount = wordIndex + 1;
+        firstSlotOfWord = new int[wordCount + 1];
+        firstSlotOfWord[wordCount] = slotCount;
+        for (int fieldIndex = slotCount; fieldIndex >= 0; fieldIndex--) {
+            firstSlotOfWord[wordOfSlot[fieldIndex]] = fieldIndex;
+        }
     }
 
     /// Returns the number of words per state.
@@ -122,35 +131,30 @@ public final class PackedLayout {
         for (int slot = slotCount; slot < slotsInUse; slot++) {
             overflowBits |= state[slot];
         }
-        long packedWord = 0;
-        int wordIndex = 0;
-        for (int slot = 0; slot < slotCount; slot++) {
-            long valueId = state[slot];
-            overflowBits |= (int) (valueId >>> fieldWidths[slot]);
-            if (wordOfSlot[slot] != wordIndex) {
-                packedWords[offset + wordIndex] = packedWord;
-                packedWord = 0;
-                wordIndex = wordOfSlot[slot];
+        for (int wordIndex = 0; wordIndex < wordCount; wordIndex++) {
+            long packedWord = 0;
+            int firstSlot = firstSlotOfWord[wordIndex];
+            for (int slot = firstSlotOfWord[wordIndex + 1] - 1; slot >= firstSlot; slot--) {
+                long valueId = state[slot];
+                overflowBits |= (int) (valueId >>> fieldWidths[slot]);
+                packedWord = packedWord << fieldWidths[slot] | valueId;
             }
-            packedWord |= valueId << fieldShifts[slot];
-        }
-        if (wordOfSlot[slotCount] != wordIndex) {
             packedWords[offset + wordIndex] = packedWord;
-            packedWord = 0;
-            wordIndex = wordOfSlot[slotCount];
         }
-        packedWords[offset + wordIndex] =
-                packedWord | (sleepSet & fieldMasks[slotCount]) << fieldShifts[slotCount];
+        packedWords[offset + wordCount - 1] |=
+                (sleepSet & fieldMasks[slotCount]) << fieldShifts[slotCount];
         return overflowBits == 0 && (sleepSet & ~fieldMasks[slotCount]) == 0;
     }
 
     /// Unpacks a state into a vector that holds 0 beyond the slots in use.
     void unpack(long[] packedWords, int offset, int[] state, int slotsInUse) {
-        for (int slot = 0; slot < slotCount; slot++) {
-            state[slot] =
-                    (int)
-                            (packedWords[offset + wordOfSlot[slot]] >>> fieldShifts[slot]
-                                    & fieldMasks[slot]);
+        for (int wordIndex = 0; wordIndex < wordCount; wordIndex++) {
+            long remainingBits = packedWords[offset + wordIndex];
+            int endSlot = firstSlotOfWord[wordIndex + 1];
+            for (int slot = firstSlotOfWord[wordIndex]; slot < endSlot; slot++) {
+                state[slot] = (int) (remainingBits & (1L << fieldWidths[slot]) - 1);
+                remainingBits >>>= fieldWidths[slot];
+            }
         }
         if (slotCount < slotsInUse) {
             Arrays.fill(state, slotCount, slotsInUse, 0);

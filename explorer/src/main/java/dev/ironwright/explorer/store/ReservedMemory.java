@@ -104,6 +104,13 @@ final class ReservedMemory implements AutoCloseable {
                         : reserve(byteCount, flags, nativeFunctions);
     }
 
+    /// Links the native functions, which the JDK then caches.
+    static void linkNativeFunctions() {
+        if (MmapFlags.ofThisSystem() != null) {
+            var _ = NativeFunctions.lookUp();
+        }
+    }
+
     private MemorySegment allocateEagerly(long byteCount) {
         return arena.allocate(Math.min(byteCount, MAX_EAGER_BYTES), HUGE_PAGE_BYTES);
     }

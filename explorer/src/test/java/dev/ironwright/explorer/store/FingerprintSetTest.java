@@ -34,6 +34,26 @@ class FingerprintSetTest {
         expected.forEach(fingerprint -> assertFalse(set.add(fingerprint)));
     }
 
+    /// The multiplier's inverse puts all fingerprints into the first segment, which therefore
+    /// passes the size at which it switches to huge pages.
+    @Test
+    void segmentKeepsItsFingerprintsWhenItSwitchesToHugePages() {
+        var fingerprints =
+                new SplittableRandom(Seeds.of(2))
+                        .longs(60_000, 1, Long.MAX_VALUE / FingerprintSet.SEGMENT_COUNT * 2)
+                        .map(mixedBits -> mixedBits * FingerprintSet.HASH_MULTIPLIER_INVERSE)
+                        .distinct()
+                        .toArray();
+        for (long fingerprint : fingerprints) {
+            assertTrue(set.add(fingerprint));
+        }
+        assertTrue(set.memoryBytes() > ReservedMemory.HUGE_PAGE_BYTES / 2);
+        for (long fingerprint : fingerprints) {
+            assertFalse(set.add(fingerprint));
+        }
+        assertEquals(fingerprints.length, set.size());
+    }
+
     @Test
     void zeroFingerprintIsStoredOnce() {
         assertTrue(set.add(0));

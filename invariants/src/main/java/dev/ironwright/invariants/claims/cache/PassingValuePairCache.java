@@ -20,11 +20,24 @@ final class PassingValuePairCache {
 
     private final ObservedPart firstObservedPart;
     private final ObservedPart secondObservedPart;
+
+    /// The slots of the two parts if both are host states, whose ids need no lookup; otherwise -1.
+    private final int firstHostSlot;
+
+    private final int secondHostSlot;
     private final BitMatrix passingPairs = new BitMatrix(MAX_MATRIX_WORDS);
 
     private PassingValuePairCache(ObservedPart firstObservedPart, ObservedPart secondObservedPart) {
         this.firstObservedPart = firstObservedPart;
         this.secondObservedPart = secondObservedPart;
+        if (firstObservedPart instanceof ObservedPart.HostState firstHost
+                && secondObservedPart instanceof ObservedPart.HostState secondHost) {
+            firstHostSlot = firstHost.hostIndex();
+            secondHostSlot = secondHost.hostIndex();
+        } else {
+            firstHostSlot = -1;
+            secondHostSlot = -1;
+        }
     }
 
     /// Returns a cache if there are exactly two parts and each reads a single slot.
@@ -55,6 +68,9 @@ final class PassingValuePairCache {
 
     /// Returns true if all tuples of this step are known to hold.
     boolean isKnownToPass(int[] stateBefore, int[] state) {
+        if (firstHostSlot >= 0) {
+            return passingPairs.isSet(state[firstHostSlot], state[secondHostSlot]);
+        }
         int firstValueId = firstObservedPart.valueId(stateBefore, state);
         int secondValueId = secondObservedPart.valueId(stateBefore, state);
         if (firstObservedPart.hasNoElements(firstValueId)
