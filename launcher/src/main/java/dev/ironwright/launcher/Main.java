@@ -21,7 +21,15 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        var arguments = List.of(args);
+        int exitCode = runOnStandardStreams(List.of(args));
+        // YARN reports a driver that calls System.exit as failed, even with status 0.
+        if (exitCode != 0 || !"cluster".equals(System.getProperty("spark.submit.deployMode"))) {
+            System.exit(exitCode);
+        }
+    }
+
+    /// Runs a command line with this process's streams and signals, and returns its exit code.
+    static int runOnStandardStreams(List<String> arguments) {
         var out = new ProcessOutput(new FileOutputStream(FileDescriptor.out));
         var err = new ProcessOutput(new FileOutputStream(FileDescriptor.err));
         var console =
@@ -33,10 +41,7 @@ public final class Main {
         }
         int exitCode = commands.run(arguments);
         InterruptHandler.commandFinished();
-        // YARN reports a driver that calls System.exit as failed, even with status 0.
-        if (exitCode != 0 || !"cluster".equals(System.getProperty("spark.submit.deployMode"))) {
-            System.exit(exitCode);
-        }
+        return exitCode;
     }
 
     /// Runs a command line without a terminal, and returns its exit code.

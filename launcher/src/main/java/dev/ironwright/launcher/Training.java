@@ -4,18 +4,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The training run for the ahead-of-time cache. It checks one small model for each kind of
-/// successor generation, so that the JVM starts with their classes and method profiles.
+/// successor generation, one with liveness claims and one with a counterexample, so that the JVM
+/// starts with their classes and method profiles.
 public final class Training {
 
     private static final List<String> BUILT_IN_CHECK_ARGUMENTS =
             List.of(
                     "raft --set candidates=0",
                     "ring-buffer --set writers=3 --set size=4 --set numbers=200",
-                    "lamport-mutex --set lastTime=6");
+                    "lamport-mutex --set lastTime=6",
+                    "alternating-bit",
+                    "lock:keeps-the-lock --expect violated");
 
     private Training() {}
 
-    /// Checks the models, and exits with status 0 if all hold.
+    /// Checks the models, and exits with status 0 if all have the expected verdict.
     ///
     /// @param args the source folder of `two-phase-commit`, which makes the compiler run too
     public static void main(String[] args) {
@@ -28,6 +31,6 @@ public final class Training {
 
     private static int runCheck(String... options) {
         var commandLine = Stream.concat(Stream.of("check"), Stream.of(options));
-        return Main.run(commandLine.toArray(String[]::new), System.out, System.err);
+        return Main.runOnStandardStreams(commandLine.toList());
     }
 }

@@ -110,4 +110,15 @@ class NewTest {
                     pom.contains("<version>" + version) && rootPom.contains(">" + version + "<"));
         }
     }
+
+    @Test
+    void newPomTunesTheTestJvmWithOptionsOfTheCommandLine() throws IOException {
+        assertEquals(0, Run.of("new", folder.resolve("lock").toString()).exit());
+        var pom = Files.readString(folder.resolve("lock/pom.xml"));
+        var argLine = pom.substring(pom.indexOf("<argLine>") + 9, pom.indexOf("</argLine>"));
+        var scriptOptions = Files.readAllLines(Path.of("..", ".mvn", "java.options"));
+
+        assertTrue(argLine.contains("-XX:InlineSmallCode="), argLine);
+        assertTrue(scriptOptions.containsAll(List.of(argLine.strip().split("\\s+"))), argLine);
+    }
 }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/// Checks the methods that `.mvn/collector.options` excludes from inlining. The JVM ignores a
+/// Checks the methods that `.mvn/java.options` excludes from inlining. The JVM ignores a
 /// name that matches nothing, so a rename would otherwise slow down the search unnoticed.
 class CompileCommandsTest {
 
@@ -20,7 +20,7 @@ class CompileCommandsTest {
     @Test
     void everyMethodExcludedFromInliningExists() throws IOException {
         var patterns =
-                Files.readAllLines(Path.of("..", ".mvn", "collector.options")).stream()
+                Files.readAllLines(Path.of("..", ".mvn", "java.options")).stream()
                         .filter(line -> line.startsWith(DONT_INLINE))
                         .map(line -> line.substring(DONT_INLINE.length()))
                         .toList();

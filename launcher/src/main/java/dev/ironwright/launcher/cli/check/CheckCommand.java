@@ -1,8 +1,11 @@
 package dev.ironwright.launcher.cli.check;
 
+import com.google.gson.JsonObject;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.store.FingerprintSet;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.internal.check.SymmetryHint;
 import dev.ironwright.invariants.liveness.LivenessReport;
@@ -159,7 +162,13 @@ public final class CheckCommand implements Command {
         checkArguments.discardCheckpointIfForced(checkRun.parsedOptions);
         var searchResult = runSearch(checkRun, console);
         var report = searchResult.report();
-        var trace = loadedModel.counterexampleItf(report.verdict());
+        boolean needsItfTrace =
+                !(output instanceof CheckTextOutput
+                        && checkArguments.traceFile() instanceof TraceDestination.NotSaved);
+        var trace =
+                needsItfTrace
+                        ? loadedModel.counterexampleItf(report.verdict())
+                        : Optional.<JsonObject>empty();
         var closestGoalTrace =
                 searchResult.goalObstacles().stream().findFirst().map(loadedModel::goalTraceItf);
         var writtenTrace =
@@ -237,7 +246,10 @@ public final class CheckCommand implements Command {
             ParsedOptions parsedOptions,
             Console console) {
         try {
-            return Optional.of(timeLimit.loadWithinLimit(checkArguments.modelChoice()::load));
+            return Optional.of(
+                    timeLimit.loadWithinLimit(
+                            checkArguments.modelChoice()::load,
+                            FingerprintSet::linkNativeFunctions));
         } catch (RuntimeException e) {
             var failure = CommandFailure.of(e);
             var expectedLabel =

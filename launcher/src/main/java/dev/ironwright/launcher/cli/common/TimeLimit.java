@@ -36,7 +36,14 @@ public final class TimeLimit {
 
     /// Loads a model, or throws a [CommandFailure] if the time limit expires first.
     public <T> T loadWithinLimit(Supplier<T> work) {
-        return runWithinLimit("loading", work).orElseThrow(() -> CommandFailure.timedOut());
+        return loadWithinLimit(work, () -> {});
+    }
+
+    /// Loads a model on another thread, while this thread runs a short task.
+    public <T> T loadWithinLimit(Supplier<T> work, Runnable concurrentTask) {
+        var loadingTask = startDaemon("loading", work);
+        concurrentTask.run();
+        return awaitWithinLimit(loadingTask).orElseThrow(() -> CommandFailure.timedOut());
     }
 
     public Duration elapsed() {
@@ -52,8 +59,16 @@ public final class TimeLimit {
     /// Runs uninterruptible work, such as compiling, on a daemon thread. On timeout or
     /// cancellation, abandons the thread and returns empty.
     public <T> Optional<T> runWithinLimit(String threadName, Supplier<T> work) {
+        return awaitWithinLimit(startDaemon(threadName, work));
+    }
+
+    private static <T> FutureTask<T> startDaemon(String threadName, Supplier<T> work) {
         var task = new FutureTask<>(work::get);
         Thread.ofPlatform().daemon().name(threadName).start(task);
+        return task;
+    }
+
+    private <T> Optional<T> awaitWithinLimit(FutureTask<T> task) {
         while (!searchControl.stopped() && elapsed().compareTo(maxDuration) < 0) {
             try {
                 return Optional.of(

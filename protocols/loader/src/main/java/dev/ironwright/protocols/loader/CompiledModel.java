@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 
 import dev.ironwright.protocols.loader.internal.lint.ModelClasses;
 import dev.ironwright.protocols.loader.internal.source.Libraries;
+import dev.ironwright.protocols.loader.internal.source.ParsedFile;
 import dev.ironwright.protocols.loader.internal.source.VariantPatch;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -52,7 +53,9 @@ record CompiledModel(
             Libraries libraries,
             Optional<VariantPatch> patch) {
         var modelFiles = new ModelFiles(initialFiles, libraries);
-        var compilation = Compilation.compile(modelFiles.sources(patch), libraries);
+        var sources = modelFiles.sources(patch);
+        var compilation =
+                ParsedFile.parseDuring(sources, () -> Compilation.compile(sources, libraries));
         return of(
                 modelFiles,
                 compilation,

@@ -31,9 +31,9 @@ import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
-import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
@@ -145,7 +145,8 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         if (!classPath.isEmpty()) {
             standardFileManager.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
         }
-        return new MemoryFileManager(standardFileManager, compiledClasses);
+        return new MemoryFileManager(
+                new LazyGuavaFileManager(standardFileManager, classPath), compiledClasses);
     }
 
     private JavaCompiler.CompilationTask newCompilationTask(
@@ -221,7 +222,7 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
 
     /// A file manager that keeps the compiler's class files in memory.
     private static final class MemoryFileManager
-            extends ForwardingJavaFileManager<StandardJavaFileManager> {
+            extends ForwardingJavaFileManager<JavaFileManager> {
 
         private final Map<String, ByteArrayOutputStream> outputsByClassName = new HashMap<>();
         private final Map<String, SourceFile> sourcesByClassName = new HashMap<>();
@@ -229,9 +230,8 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         private final Map<String, List<JavaFileObject>> classesByPackage = new HashMap<>();
 
         /// @param compiledClasses classes that can be read, by binary name
-        MemoryFileManager(
-                StandardJavaFileManager standardFileManager, Map<String, byte[]> compiledClasses) {
-            super(standardFileManager);
+        MemoryFileManager(JavaFileManager libraryFileManager, Map<String, byte[]> compiledClasses) {
+            super(libraryFileManager);
             this.compiledClasses = compiledClasses;
             compiledClasses.forEach((className, classBytes) ->
                     classesByPackage

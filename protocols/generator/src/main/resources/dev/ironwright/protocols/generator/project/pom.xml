@@ -52,8 +52,15 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- The checker stores states off-heap. -->
-          <argLine>--enable-native-access=ALL-UNNAMED</argLine>
+          <!-- The checker stores states off-heap. The other options limit JIT compilation,
+               which competes with a search for cores. -->
+          <argLine>
+            --enable-native-access=ALL-UNNAMED
+            -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=1800
+            -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=400000
+            -XX:InlineSmallCode=500 -XX:FreqInlineSize=80 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5
+            -XX:-UseSuperWord -XX:-LoopUnswitching -XX:-PartialPeelLoop
+          </argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -14,6 +14,7 @@ import com.github.javaparser.ast.nodeTypes.NodeWithSimpleName;
 import com.github.javaparser.printer.DefaultPrettyPrinter;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
 
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -21,6 +22,8 @@ import dev.ironwright.protocols.model.Mistake;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// A Java file and its syntax tree, which may be incomplete after a parse error.
@@ -40,6 +43,18 @@ public record ParsedFile(
         var parsedFile = parse(file);
         PARSE_CACHE.put(file, parsedFile);
         return parsedFile;
+    }
+
+    /// Runs a task while another thread parses these files into the cache. A failure of that
+    /// thread is ignored, because [#of] then parses the file again.
+    public static <T> T parseDuring(List<SourceFile> files, Supplier<T> task) {
+        var parsingTask = new FutureTask<>(() -> files.stream().map(ParsedFile::of).toList());
+        var parserThread = Thread.ofPlatform().daemon().name("parsing").start(parsingTask);
+        try {
+            return task.get();
+        } finally {
+            Uninterruptibles.joinUninterruptibly(parserThread);
+        }
     }
 
     private static ParsedFile parse(SourceFile file) {
