@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Determines which parts of a counterexample to induction cause it. A field is irrelevant if each
-/// of its values either still causes the violation or is excluded by the invariants.
+/// Determines which parts of a counterexample to induction cause it. A field is irrelevant if the
+/// invariants allow it another value, and each value that they allow still causes the violation.
 public final class RelevanceAnalysis {
     /// A field is considered relevant if more combinations would have to be tried.
     private static final int MAX_COMBINATIONS = 2_000;
@@ -119,6 +119,9 @@ public final class RelevanceAnalysis {
                 }
             }
         }
+        if (!irrelevantFields.isEmpty()) {
+            irrelevantFields.retainAll(fieldsThatCanVary(factId, irrelevantFields));
+        }
         return Optional.of(
                 slot < 0
                         ? new RelevantStatePart.RequiredPacket(
@@ -127,6 +130,36 @@ public final class RelevanceAnalysis {
                                 stateSpace.slotName(slot),
                                 stateSpace.factAt(factId),
                                 irrelevantFields));
+    }
+
+    /// Returns the fields that differ in some accepted replacement that satisfies the invariants.
+    /// The invariants determine the others, so no other value of theirs has been tested.
+    private Set<String> fieldsThatCanVary(int factId, Set<String> fieldPaths) {
+        var original = valueOrMessage(factId);
+        int position = List.copyOf(acceptedReplacements.keySet()).indexOf(factId);
+        var varyingPaths = new TreeSet<String>();
+        for (var combination : Lists.cartesianProduct(List.copyOf(acceptedReplacements.values()))) {
+            HangGuard.checkDeadline();
+            var replacement = valueOrMessage(combination.get(position));
+            var changedPaths =
+                    fieldPaths.stream()
+                            .filter(path ->
+                                    !RecordPaths.valueAt(path, original)
+                                            .equals(RecordPaths.valueAt(path, replacement)))
+                            .toList();
+            if (!varyingPaths.containsAll(changedPaths)
+                    && query.admitsState(stateWith(acceptedReplacements.keySet(), combination))) {
+                varyingPaths.addAll(changedPaths);
+            }
+        }
+        return varyingPaths;
+    }
+
+    private BitSet stateWith(Set<Integer> removedFactIds, List<Integer> addedFactIds) {
+        var modifiedState = (BitSet) stateFacts.clone();
+        removedFactIds.forEach(modifiedState::clear);
+        addedFactIds.forEach(modifiedState::set);
+        return modifiedState;
     }
 
     private Object valueOrMessage(int factId) {
@@ -164,10 +197,7 @@ public final class RelevanceAnalysis {
         }
         for (var combination : Lists.cartesianProduct(List.copyOf(combinedReplacements.values()))) {
             HangGuard.checkDeadline();
-            var modifiedState = (BitSet) stateFacts.clone();
-            combinedReplacements.keySet().forEach(modifiedState::clear);
-            combination.forEach(modifiedState::set);
-            if (preventsViolation(modifiedState)) {
+            if (preventsViolation(stateWith(combinedReplacements.keySet(), combination))) {
                 return false;
             }
         }

@@ -297,7 +297,8 @@ public record InductionDocument(InductionReport inductionReport) {
     private static String describeIrrelevantFields(Set<String> fields) {
         return fields.isEmpty()
                 ? ""
-                : ", for any value of " + TextFormat.joinWithAnd(fields.stream().sorted().toList());
+                : ", for any %s that the invariants allow"
+                        .formatted(TextFormat.joinWithAnd(fields.stream().sorted().toList()));
     }
 
     private Sentence verdictSentence() {
