@@ -5,6 +5,7 @@ import com.google.common.base.Suppliers;
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.search.SuccessorGenerator;
@@ -17,6 +18,7 @@ import dev.ironwright.invariants.claims.ClaimCache;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -282,13 +284,27 @@ public final class RefinementChecker {
         }
         transitionTables.invoker().abortIfRequested();
         var actionsBySuccessor = new LinkedHashMap<Object, Action<?>>();
-        for (var transition : stepper(specification).successors(asGlobalState(abstractState))) {
+        for (var transition : transitionsFrom(abstractState, stepper(specification))) {
             if (transition.step() instanceof Step.Shared(var action)) {
                 actionsBySuccessor.putIfAbsent(transition.after().shared().orElseThrow(), action);
             }
         }
         abstractSuccessorCache.put(key, actionsBySuccessor);
         return actionsBySuccessor;
+    }
+
+    /// An abstract state may contain mutable collections. The specification accepts such a state
+    /// only if it has already produced an equal one, so otherwise it gets an immutable copy.
+    private static List<Trace.Transition> transitionsFrom(
+            Object abstractState, SuccessorGenerator stepper) {
+        try {
+            return stepper.successors(asGlobalState(abstractState));
+        } catch (MistakeException e) {
+            if (!ImmutableCopies.hasMutablePart(abstractState)) {
+                throw e;
+            }
+            return stepper.successors(asGlobalState(ImmutableCopies.copyOf(abstractState)));
+        }
     }
 
     private static GlobalState asGlobalState(Object abstractState) {
