@@ -159,4 +159,66 @@ class SharedComponentTest {
                 isViolated,
                 result.claimResults().getFirst().verdict() instanceof LivenessVerdict.Violated);
     }
+
+    /// A receiving action whose constructor validates its components.
+    static final class Validated implements Protocol<Validated.Options> {
+
+        enum Check {
+            READS_GATE,
+            REJECTS_NULL,
+            REJECTS_PARAMETER
+        }
+
+        record Options(@Default("READS_GATE") Check check) {}
+
+        @Override
+        public Setup setup(Options bounds) {
+            return new Setup()
+                    .shared(new Gated.Gate(true, false))
+                    .hosts(Gated.Worker.class, 1, _ -> Outcome.to(new Gated.Worker()));
+        }
+
+        record CheckedPass(Options bounds, Gated.Gate gate)
+                implements Receive<Gated.Worker, Gated.Job> {
+            CheckedPass {
+                boolean isValid =
+                        switch (bounds.check) {
+                            case READS_GATE -> gate.isOpen;
+                            case REJECTS_NULL -> gate != null;
+                            case REJECTS_PARAMETER -> false;
+                        };
+                if (!isValid) throw new IllegalArgumentException("invalid component");
+            }
+
+            @Override
+            public Outcome<Gated.Worker> step(Gated.Worker self, Packet<Gated.Job> in, Local at) {
+                return stay();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"READS_GATE", "REJECTS_NULL"})
+    void constructorThatRejectsNullSharedComponentIsAModelErrorWithARemedy(Validated.Check check) {
+        var model = Model.of(Validated.class);
+        var error =
+                assertThrows(
+                                MistakeException.class,
+                                () -> model.within(new Validated.Options(check)))
+                        .mistake();
+        assertEquals(Mistake.Kind.MALFORMED, error.kind());
+        assertEquals(Validated.CheckedPass.class.getName(), error.site().type());
+        assertTrue(error.what().contains("CheckedPass rejects null for gate"), error::what);
+        assertTrue(error.usualCause().contains("`step`"), error::usualCause);
+    }
+
+    @Test
+    void constructorThatRejectsAParameterIsNotBlamedOnTheSharedComponent() {
+        var model = Model.of(Validated.class);
+        var bounds = new Validated.Options(Validated.Check.REJECTS_PARAMETER);
+        assertEquals(
+                "invalid component",
+                assertThrows(IllegalArgumentException.class, () -> model.within(bounds))
+                        .getMessage());
+    }
 }

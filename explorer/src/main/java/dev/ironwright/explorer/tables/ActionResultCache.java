@@ -320,8 +320,8 @@ final class ActionResultCache {
                 && !(action.action() instanceof PairAction<?, ?>)) {
             throw Mistake.malformed(
                     action.action().getClass(),
-                    "the shared variables are written without being read by the action "
-                            + action.type().name(),
+                    "the action %s calls `write`, but has no access to the shared variables"
+                            .formatted(action.type().name()),
                     "Implement HostSharedAction, whose step receives the shared variables, or give"
                             + " a receiving action a component of their type.");
         }

@@ -213,7 +213,9 @@ class StepMistakesTest {
     void hostActionThatWritesSharedVariablesIsReported() {
         var mistake = Failures.of(WritesSharedVariables.class).mistake();
         assertEquals(Mistake.Kind.MALFORMED, mistake.kind());
-        assertTrue(mistake.what().contains("action Scribble"), mistake::what);
+        assertTrue(
+                mistake.what().contains("action Scribble calls `write`, but has no access"),
+                mistake::what);
         assertTrue(mistake.usualCause().contains("HostSharedAction"));
     }
 

@@ -82,11 +82,33 @@ public record ActionType(
     }
 
     /// Creates the action with these parameter values, and null in a shared component.
-    Action<?> instantiate(Object[] parameterValues) {
-        var componentValues = new ArrayList<@Nullable Object>(Arrays.asList(parameterValues));
-        if (hasSharedComponent()) {
-            componentValues.add(sharedComponentIndex(), null);
+    ///
+    /// @param initialSharedValues used to tell a rejected null from a rejected parameter
+    Action<?> instantiate(Object[] parameterValues, List<?> initialSharedValues) {
+        if (!hasSharedComponent()) {
+            return Records.construct(record, parameterValues);
         }
+        try {
+            return construct(parameterValues, null);
+        } catch (IllegalArgumentException e) {
+            var component = Records.components(record).get(sharedComponentIndex());
+            // If a parameter is to blame, the constructor rejects it again.
+            initialSharedValues.stream()
+                    .filter(component.getType()::isInstance)
+                    .findFirst()
+                    .ifPresent(sharedValue -> construct(parameterValues, sharedValue));
+            throw Mistake.malformed(
+                    record,
+                    "the constructor of %s rejects null for %s, which holds the shared variables"
+                            .formatted(name(), component.getName()),
+                    "The component is null when the checker lists the actions, and is set before"
+                            + " each step. Use it in `step` instead of the constructor.");
+        }
+    }
+
+    private Action<?> construct(Object[] parameterValues, @Nullable Object sharedValue) {
+        var componentValues = new ArrayList<@Nullable Object>(Arrays.asList(parameterValues));
+        componentValues.add(sharedComponentIndex(), sharedValue);
         return Records.construct(record, componentValues.toArray());
     }
 

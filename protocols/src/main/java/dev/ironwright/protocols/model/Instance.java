@@ -61,7 +61,10 @@ public record Instance(
         for (var actionType : model.actions()) {
             for (var parameterValues :
                     domains.tuples(actionType.record(), actionType.parameters())) {
-                actions.add(new BoundAction(actionType, actionType.instantiate(parameterValues)));
+                actions.add(
+                        new BoundAction(
+                                actionType,
+                                actionType.instantiate(parameterValues, setup.shared())));
             }
         }
         return new Instance(

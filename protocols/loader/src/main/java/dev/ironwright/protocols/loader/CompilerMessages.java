@@ -1,6 +1,9 @@
 package dev.ironwright.protocols.loader;
 
+import dev.ironwright.protocols.Values;
+
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,7 +54,44 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
         var file = source.get();
         var line = Math.toIntExact(Math.max(0, javacDiagnostic.getLineNumber()));
         var column = line == 0 ? 0 : columnOf(file.text(), javacDiagnostic.getPosition());
-        return Diagnostic.of(file, line, column, message);
+        return Diagnostic.of(file, line, column, message + hintFor(javacDiagnostic, file));
+    }
+
+    /// Returns a further line for an error that a forgotten interface or import explains, or an
+    /// empty string.
+    private static String hintFor(javax.tools.Diagnostic<?> error, SourceFile file) {
+        if (isUnresolvedMethod(error)
+                && error.getMessage(Locale.ENGLISH).contains("method with(")) {
+            return "\n"
+                    + "  hint: To call `with` on a record R, declare it with `implements"
+                    + " Copyable<R>`.";
+        }
+        return isUnresolvedValuesMethod(error, file)
+                ? "\n  hint: Add `import static %s.*;`.".formatted(Values.class.getName())
+                : "";
+    }
+
+    /// Returns true if the error is an unqualified call of an operation of [Values].
+    static boolean isUnresolvedValuesMethod(javax.tools.Diagnostic<?> error, SourceFile file) {
+        if (!isUnresolvedMethod(error)
+                || error.getStartPosition() < 0
+                || error.getEndPosition() < error.getStartPosition()) {
+            return false;
+        }
+        var name =
+                file.text()
+                        .substring(
+                                Math.toIntExact(error.getStartPosition()),
+                                Math.toIntExact(error.getEndPosition()));
+        return Arrays.stream(Values.class.getMethods())
+                .anyMatch(method -> method.getName().equals(name));
+    }
+
+    private static boolean isUnresolvedMethod(javax.tools.Diagnostic<?> error) {
+        var code = error.getCode();
+        return code != null
+                && code.startsWith("compiler.err.cant.resolve")
+                && code.contains(".args");
     }
 
     /// Returns the 1-based column of an offset. The column from javac is not used, because

@@ -13,7 +13,6 @@ import dev.ironwright.protocols.loader.internal.source.TypeNameResolver;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -61,7 +60,9 @@ record ExpressionCompiler(
             }
             var error = firstError(result.messages());
             int errorEndOffset = Math.toIntExact(error.getEndPosition()) - sourcePrefix.length();
-            if (isUnresolvedValuesMethod(error, file) && !sourcePrefix.contains(VALUES_IMPORT)) {
+            // Values is imported only on demand, because it could make the model's calls ambiguous.
+            if (CompilerMessages.isUnresolvedValuesMethod(error, file)
+                    && !sourcePrefix.contains(VALUES_IMPORT)) {
                 sourcePrefix = withValuesImport(sourcePrefix);
                 continue;
             }
@@ -77,20 +78,6 @@ record ExpressionCompiler(
                             + "()"
                             + rewrittenExpression.substring(errorEndOffset);
         }
-    }
-
-    /// [Values] is imported only on demand, because it could make the model's calls ambiguous.
-    private static boolean isUnresolvedValuesMethod(Diagnostic<?> error, SourceFile file) {
-        if (!error.getCode().startsWith("compiler.err.cant.resolve")) {
-            return false;
-        }
-        var name =
-                file.text()
-                        .substring(
-                                Math.toIntExact(error.getStartPosition()),
-                                Math.toIntExact(error.getEndPosition()));
-        return Arrays.stream(Values.class.getMethods())
-                .anyMatch(method -> method.getName().equals(name));
     }
 
     private String withValuesImport(String text) {

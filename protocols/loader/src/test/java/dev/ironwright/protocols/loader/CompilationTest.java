@@ -143,4 +143,39 @@ class CompilationTest {
         assertFalse(Arrays.equals(before.get("User"), after.get("User")));
         assertArrayEquals(before.get("User"), compiled("10", "5").get("User"));
     }
+
+    @Test
+    void forgottenCopyableAndValuesImportHaveHintsButOtherUnknownNamesDoNot() {
+        var text =
+                """
+                record One(int aComponentWithALongName, java.util.Set<Integer> set) {
+                    Object qualified() { return this.with(One::aComponentWithALongName, 1); }
+                    Object unqualified() { return with(One::set, set); }
+                    Object operation() { return plus(set, 1); }
+                    Object methodOfSet() { return set.plus(1); }
+                    Object variable() { return range; }
+                    Object unknown() { return without(set, 1); }
+                }
+                """;
+        var files = List.of(new SourceFile("One.java", text));
+        var copyableHint =
+                "hint: To call `with` on a record R, declare it with `implements Copyable<R>`.";
+        var importHint = "hint: Add `import static dev.ironwright.protocols.Values.*;`.";
+
+        var errors =
+                assertThrows(LoadException.class, () -> Compilation.compile(files, List.of()))
+                        .diagnostics();
+
+        assertEquals(
+                List.of(copyableHint, copyableHint, importHint, "", "", ""),
+                errors.stream()
+                        .map(error ->
+                                error.render()
+                                        .lines()
+                                        .map(String::strip)
+                                        .filter(line -> line.startsWith("hint:"))
+                                        .findFirst()
+                                        .orElse(""))
+                        .toList());
+    }
 }

@@ -165,6 +165,8 @@ class CopyableLoadingTest {
                         "r.with(R::count, \"x\")",
                         "r.with(R::count, 1L)",
                         "r.with(R::count, null)",
+                        "r.with(R::shape, null)",
+                        "r.with(R::shape, (r.count > 0 ? r.shape : null))",
                         "r.with(R::flags, 128)",
                         "r.with(R::flags, r.count)",
                         "r.with(R::log, List.of(\"x\"))",

@@ -1,8 +1,11 @@
 package dev.ironwright.protocols.loader.internal.source;
 
+import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.TypeCastTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TaskEvent;
 import com.sun.source.util.TaskListener;
@@ -14,11 +17,14 @@ import dev.ironwright.protocols.Copyable;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Optional;
+
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
 import javax.tools.Diagnostic;
 
 /// Reports invalid arguments of [Copyable#with] as compiler errors. By itself, javac accepts any
@@ -108,7 +114,31 @@ public final class CopyArgumentCheck implements TaskListener {
                                     trees.getTypeMirror(valuePath)),
                     valuePath,
                     trees);
+        } else if (isOptional(componentType) && hasNullBranch(valuePath.getLeaf())) {
+            report(
+                    "%s.%s is an Optional, but with is given null; pass Optional.empty()"
+                            .formatted(record.getSimpleName(), component.get().getSimpleName()),
+                    valuePath,
+                    trees);
         }
+    }
+
+    private static boolean isOptional(TypeMirror type) {
+        return type instanceof DeclaredType declaredType
+                && declaredType.asElement() instanceof TypeElement element
+                && element.getQualifiedName().contentEquals(Optional.class.getName());
+    }
+
+    /// Returns true for the literal `null`, and for a conditional that may select it.
+    private static boolean hasNullBranch(Tree expression) {
+        return switch (expression) {
+            case ParenthesizedTree parentheses -> hasNullBranch(parentheses.getExpression());
+            case TypeCastTree cast -> hasNullBranch(cast.getExpression());
+            case ConditionalExpressionTree conditional ->
+                    hasNullBranch(conditional.getTrueExpression())
+                            || hasNullBranch(conditional.getFalseExpression());
+            default -> expression.getKind() == Tree.Kind.NULL_LITERAL;
+        };
     }
 
     /// Returns the method of a reference such as `Replica::log`, or null for other expressions.
