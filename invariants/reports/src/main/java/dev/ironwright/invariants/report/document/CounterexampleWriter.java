@@ -13,9 +13,12 @@ import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Instance;
 
+import java.util.List;
 import java.util.OptionalInt;
 
 /// Adds counterexamples to a report: the trace, followed by an explanation of the failure.
@@ -105,6 +108,11 @@ public record CounterexampleWriter(Instance instance, Sources sources, DocumentB
             return;
         }
         out.addHeading("The counterexample is fair");
+        var packets =
+                lasso.trace().states().stream()
+                        .<Packet<?>>flatMap(state -> state.network().stream())
+                        .distinct()
+                        .toList();
         for (var fairnessEvidence : lasso.duties()) {
             int stateNumber = TraceTree.displayNumber(fairnessEvidence.state());
             var explanation =
@@ -115,8 +123,23 @@ public record CounterexampleWriter(Instance instance, Sources sources, DocumentB
                         case CHANGES_NOTHING ->
                                 "enabled in state " + stateNumber + ", but changes nothing there";
                     };
-            out.addText(Severity.GOOD, 1, fairnessEvidence.condition() + ": " + explanation);
+            out.addText(
+                    Severity.GOOD,
+                    1,
+                    formatCondition(fairnessEvidence.condition(), packets) + ": " + explanation);
         }
+    }
+
+    /// Writes the packet that a fairness condition ends with, if any, as a trace does.
+    private static String formatCondition(String condition, List<Packet<?>> packets) {
+        for (var packet : packets) {
+            var plainText = packet.toString();
+            if (condition.endsWith(" " + plainText)) {
+                return condition.substring(0, condition.length() - plainText.length())
+                        + ValueText.of(packet);
+            }
+        }
+        return condition;
     }
 
     /// Adds the steps that come closest to an unreachable goal, and the actions blocked there.
