@@ -29,11 +29,14 @@ public final class SymmetrySampling {
     /// The largest group whose permutations are all tried at first, instead of its generators.
     private static final int MAX_ENUMERATED_GROUP_ORDER = 48;
 
-    /// The number of comparisons that a sampler spends before it starts to skip.
-    private static final int INITIAL_COMPARISONS = 1 << 12;
+    /// The number of comparisons that a sampler of states spends before it starts to skip.
+    private static final int INITIAL_STATE_COMPARISONS = 1 << 10;
 
-    /// The mean distance between samples grows by one after this many candidates.
-    private static final int CANDIDATES_PER_INTERVAL_STEP = 1 << 9;
+    /// The same for each result of each claim.
+    private static final int INITIAL_CLAIM_COMPARISONS = 1 << 8;
+
+    /// The mean distance between samples grows by this much per initial budget of candidates.
+    private static final int INTERVAL_GROWTH = 8;
 
     private static final int MAX_SAMPLE_INTERVAL = 128;
 
@@ -46,6 +49,8 @@ public final class SymmetrySampling {
     private final Queue<Sampler> claimSamplers = new ConcurrentLinkedQueue<>();
     private final AtomicReference<Optional<MistakeException>> firstMismatch =
             new AtomicReference<>(Optional.empty());
+
+    private volatile long unreachedCheckLimit = Long.MAX_VALUE;
 
     /// A permutation that applies to model values.
     ///
@@ -68,18 +73,20 @@ public final class SymmetrySampling {
     /// Selects from one sequence of candidates. Not thread-safe.
     public final class Sampler {
         private final SplittableRandom random;
+        private final int initialComparisons;
         private long candidateCount;
         private long selectedCount;
         private boolean isComplete = enumeratesGroup;
 
-        private Sampler(long seed) {
+        private Sampler(long seed, int initialComparisons) {
+            this.initialComparisons = initialComparisons;
             random = new SplittableRandom(seed);
         }
 
         /// Returns the permutations under which to check the next candidate, usually none.
         public List<ValuePermutation> nextPermutations() {
             candidateCount++;
-            if (neverSkips || candidateCount * initialPermutations.size() <= INITIAL_COMPARISONS) {
+            if (neverSkips || candidateCount * initialPermutations.size() <= initialComparisons) {
                 selectedCount++;
                 return enumeratesGroup
                         ? initialPermutations
@@ -87,7 +94,7 @@ public final class SymmetrySampling {
                                 Iterables.concat(initialPermutations, randomPermutation()));
             }
             isComplete = false;
-            long interval = 1 + candidateCount / CANDIDATES_PER_INTERVAL_STEP;
+            long interval = 1 + INTERVAL_GROWTH * candidateCount / initialComparisons;
             if (random.nextInt((int) Math.min(interval, MAX_SAMPLE_INTERVAL)) != 0) {
                 return List.of();
             }
@@ -165,18 +172,28 @@ public final class SymmetrySampling {
 
     /// Returns a sampler of the states whose steps are checked.
     public Sampler newStateSampler() {
-        return newSampler(stateSamplers);
+        return newSampler(stateSamplers, INITIAL_STATE_COMPARISONS);
     }
 
     /// Returns a sampler of the evaluations of a claim.
     public Sampler newClaimSampler() {
-        return newSampler(claimSamplers);
+        return newSampler(claimSamplers, INITIAL_CLAIM_COMPARISONS);
     }
 
-    private Sampler newSampler(Collection<Sampler> samplers) {
-        var sampler = new Sampler(samplers.size());
+    private Sampler newSampler(Collection<Sampler> samplers, int initialComparisons) {
+        var sampler = new Sampler(samplers.size(), initialComparisons);
         samplers.add(sampler);
         return sampler;
+    }
+
+    /// Returns how many images of cached evaluations each check may have followed so far. The
+    /// others wait for a higher limit.
+    public long unreachedCheckLimit() {
+        return unreachedCheckLimit;
+    }
+
+    public void setUnreachedCheckLimit(long limit) {
+        unreachedCheckLimit = limit;
     }
 
     /// Records an asymmetry that a worker has found, for [#throwIfAsymmetric].

@@ -35,7 +35,7 @@ import java.util.TreeMap;
 public final class Equivariance {
 
     /// The maximum number of unreached cells to check.
-    public static final int MAX_UNREACHED_CHECKS = 100_000;
+    private static final int MAX_UNREACHED_CHECKS = 100_000;
 
     private final Tables transitionTables;
     private final List<Exchange> swaps;

@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 /// Every evaluation is repeated with interchangeable hosts or values swapped, and must give
 /// the same result. The swapped arguments are then swapped again, up to a limit. A claim that
 /// reads a direct slot is evaluated in every state, so only a sample of it is checked.
-public final class ClaimSymmetryCheck implements Runnable {
+public final class ClaimSymmetryCheck {
 
     /// The maximum number of tuples to check beyond those that the search evaluated.
     private static final int MAX_EXTRA_CHECKS = 20_000;
@@ -75,8 +75,8 @@ public final class ClaimSymmetryCheck implements Runnable {
         });
     }
 
-    @Override
-    public void run() {
+    /// Checks the recorded evaluations, and their images up to a total of `extraCheckLimit`.
+    public void checkRecordedEvaluations(long extraCheckLimit) {
         if (checkedBindings.isEmpty()) {
             checkDomainsAreSymmetric();
         }
@@ -85,7 +85,8 @@ public final class ClaimSymmetryCheck implements Runnable {
                 pendingEvaluation = pendingEvaluations.poll()) {
             checkEvaluation(pendingEvaluation);
         }
-        while (!swappedEvaluations.isEmpty() && extraCheckCount < MAX_EXTRA_CHECKS) {
+        while (!swappedEvaluations.isEmpty()
+                && extraCheckCount < Math.min(extraCheckLimit, MAX_EXTRA_CHECKS)) {
             extraCheckCount++;
             checkEvaluation(swappedEvaluations.remove());
         }

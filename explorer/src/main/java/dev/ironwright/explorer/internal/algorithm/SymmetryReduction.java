@@ -112,18 +112,23 @@ final class SymmetryReduction implements StateReduction {
 
     @Override
     public void budgetVerification(long stateCount) {
-        equivarianceChecker.limitUnreachedChecks(
+        limitUnreachedChecks(
                 stateCount < SMALL_SEARCH_STATES || canonicalLevelCount != ALL_LEVELS
                         ? stateCount / STATES_PER_UNREACHED_CHECK
-                        : Equivariance.MAX_UNREACHED_CHECKS);
+                        : Long.MAX_VALUE);
     }
 
     @Override
     public void finishVerification(long stateCount) {
         if (stateCount < SMALL_SEARCH_STATES) {
-            equivarianceChecker.limitUnreachedChecks(Equivariance.MAX_UNREACHED_CHECKS);
+            limitUnreachedChecks(Long.MAX_VALUE);
             verifyAssumptions();
         }
+    }
+
+    private void limitUnreachedChecks(long limit) {
+        equivarianceChecker.limitUnreachedChecks(limit);
+        symmetry.sampling().setUnreachedCheckLimit(limit);
     }
 
     @Override

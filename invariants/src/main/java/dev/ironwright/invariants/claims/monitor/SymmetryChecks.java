@@ -56,7 +56,8 @@ final class SymmetryChecks {
 
     /// Checks the evaluations that were recorded since the last call.
     void checkRecordedEvaluations() {
-        checkedClaims.forEach(claim -> claim.check.run());
+        checkedClaims.forEach(
+                claim -> claim.check.checkRecordedEvaluations(sampling.unreachedCheckLimit()));
         refinementChecks.forEach(Runnable::run);
     }
 }
