@@ -1,11 +1,21 @@
 package dev.ironwright.launcher;
 
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Optimizations;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.Checker;
+import dev.ironwright.protocols.loader.Loader;
+
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The training run for the ahead-of-time cache. It checks one small model for each kind of
-/// successor generation, one with liveness claims and one with a counterexample, so that the JVM
-/// starts with their classes and method profiles.
+/// successor generation, and one each with symmetry, liveness claims and a counterexample, so that
+/// the JVM starts with their classes and method profiles.
 public final class Training {
 
     private static final List<String> BUILT_IN_CHECK_ARGUMENTS =
@@ -13,6 +23,7 @@ public final class Training {
                     "raft --set candidates=0",
                     "ring-buffer --set writers=3 --set size=4 --set numbers=200",
                     "lamport-mutex --set lastTime=6",
+                    "open-addressing --symmetry on",
                     "alternating-bit",
                     "lock:keeps-the-lock --expect violated");
 
@@ -26,7 +37,19 @@ public final class Training {
         for (var checkArguments : BUILT_IN_CHECK_ARGUMENTS) {
             exitCode = Math.max(exitCode, runCheck(checkArguments.split(" ", -1)));
         }
-        System.exit(exitCode);
+        System.exit(checkDirectlyUnderSymmetry() ? exitCode : 1);
+    }
+
+    /// No small sample is evaluated directly under symmetry, so this check forces that path.
+    private static boolean checkDirectlyUnderSymmetry() {
+        var instance =
+                Loader.load("paxos-votes")
+                        .model()
+                        .within(Map.of("maxBallot", "1"), Optional.empty());
+        var plan =
+                Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON).withOptimizations(Optimizations.DIRECT);
+        return Checker.check(instance, plan, new Control(), Progress.Listener.SILENT).verdict()
+                instanceof Verdict.Holds;
     }
 
     private static int runCheck(String... options) {

@@ -28,6 +28,9 @@ public final class SlotInterningPolicy {
     /// The number of new states between decisions to make a slot direct.
     private static final int STATES_PER_DECISION = 1 << 10;
 
+    /// The same under symmetry, where the tables also intern and verify each value's images.
+    private static final int STATES_PER_SYMMETRIC_DECISION = 1 << 8;
+
     /// The number of values that a host must have before it becomes direct.
     private static final int MIN_DISTINCT_HOST_STATES = 1 << 11;
 
@@ -51,6 +54,7 @@ public final class SlotInterningPolicy {
 
     private final Tables transitionTables;
     private final Optimizations optimizationMode;
+    private final int statesPerDecision;
     private final FastValueHasher valueHasher;
     private final SlotStatistics[] slotStatistics;
     private final int[] groupsBySlot;
@@ -97,13 +101,20 @@ public final class SlotInterningPolicy {
     }
 
     /// @param allowsUninternedSlots false if the search needs an id for every value
+    /// @param usesSymmetry whether the search uses symmetry reduction
     /// @param groupOfSlot returns the same number for slots that must become direct together
     public SlotInterningPolicy(
-            Tables transitionTables, boolean allowsUninternedSlots, IntUnaryOperator groupOfSlot) {
+            Tables transitionTables,
+            boolean allowsUninternedSlots,
+            boolean usesSymmetry,
+            IntUnaryOperator groupOfSlot) {
         groupsBySlot =
                 IntStream.rangeClosed(0, transitionTables.sharedSlot()).map(groupOfSlot).toArray();
         this.transitionTables = transitionTables;
         optimizationMode = transitionTables.optimizations();
+        statesPerDecision =
+                optimizationMode.threshold(
+                        usesSymmetry ? STATES_PER_SYMMETRIC_DECISION : STATES_PER_DECISION, 1);
         valueHasher = new FastValueHasher(transitionTables.equivalence());
         slotStatistics =
                 IntStream.rangeClosed(0, transitionTables.sharedSlot())
@@ -150,18 +161,14 @@ public final class SlotInterningPolicy {
     ///
     /// @param stateCount the number of states found so far
     public boolean isDecisionDue(long stateCount) {
-        if (!hasPendingChange
-                && stateCount - stateCountAtWindowStart
-                        >= optimizationMode.threshold(STATES_PER_DECISION, 1)) {
+        if (!hasPendingChange && stateCount - stateCountAtWindowStart >= statesPerDecision) {
             measureCandidateSlots(stateCount);
         }
         return hasPendingChange;
     }
 
     private synchronized void measureCandidateSlots(long stateCount) {
-        if (!hasPendingChange
-                && stateCount - stateCountAtWindowStart
-                        >= optimizationMode.threshold(STATES_PER_DECISION, 1)) {
+        if (!hasPendingChange && stateCount - stateCountAtWindowStart >= statesPerDecision) {
             stateCountAtWindowStart = stateCount;
             decisionCount++;
             var directGroups = groupsOf(slot -> shouldSkipInterning(slot, stateCount));

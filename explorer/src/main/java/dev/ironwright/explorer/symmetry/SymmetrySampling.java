@@ -36,7 +36,7 @@ public final class SymmetrySampling {
     private static final int INITIAL_CLAIM_COMPARISONS = 1 << 8;
 
     /// The mean distance between samples grows by this much per initial budget of candidates.
-    private static final int INTERVAL_GROWTH = 8;
+    private static final int INTERVAL_GROWTH = 32;
 
     private static final int MAX_SAMPLE_INTERVAL = 128;
 

@@ -36,6 +36,7 @@ final class SuccessorPathSelector {
                                 && !hasCheckpoints
                                 && context.claimMonitor().supportsDirect()
                                 && context.plan().optimizations() != Optimizations.TABLES,
+                        reduction instanceof SymmetryReduction,
                         reduction::groupOfSlot);
     }
 

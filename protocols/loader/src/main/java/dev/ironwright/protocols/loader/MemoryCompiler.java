@@ -1,7 +1,5 @@
 package dev.ironwright.protocols.loader;
 
-import com.sun.source.util.JavacTask;
-
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.internal.source.CopyArgumentCheck;
 
@@ -95,14 +93,9 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         var compilerOutput = new StringWriter();
         try (var fileManager = newFileManager(diagnostics, compiledClasses)) {
             var task =
-                    (JavacTask)
-                            newCompilationTask(
-                                    sources,
-                                    sourcesToCompile,
-                                    fileManager,
-                                    diagnostics,
-                                    compilerOutput);
-            task.addTaskListener(new CopyArgumentCheck(task));
+                    newCompilationTask(
+                            sources, sourcesToCompile, fileManager, diagnostics, compilerOutput);
+            CopyArgumentCheck.addTo(task);
             boolean succeeded = task.call();
             return new Result(
                     succeeded,

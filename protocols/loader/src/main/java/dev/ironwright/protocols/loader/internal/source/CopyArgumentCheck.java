@@ -26,6 +26,7 @@ import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.tools.Diagnostic;
+import javax.tools.JavaCompiler;
 
 /// Reports invalid arguments of [Copyable#with] as compiler errors. By itself, javac accepts any
 /// value, because it infers a common supertype of the value and the component.
@@ -33,8 +34,15 @@ public final class CopyArgumentCheck implements TaskListener {
 
     private final JavacTask task;
 
-    public CopyArgumentCheck(JavacTask task) {
+    private CopyArgumentCheck(JavacTask task) {
         this.task = task;
+    }
+
+    /// Adds the check to a task of javac. Callers need no class of the compiler's own API, and so
+    /// can be loaded by a runtime that lacks it.
+    public static void addTo(JavaCompiler.CompilationTask task) {
+        var javacTask = (JavacTask) task;
+        javacTask.addTaskListener(new CopyArgumentCheck(javacTask));
     }
 
     @Override
