@@ -154,7 +154,7 @@ class ProverTest {
     }
 
     @Test
-    void faultsAreUnsupported() {
+    void clocksAreUnsupported() {
         var source = edited(TOKEN_RING, "Network.UNORDERED)", "Network.UNORDERED).clocks(2)");
         var outcome = assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome());
         assertEquals("the setting Setup.clocks", outcome.construct());

@@ -5,6 +5,7 @@ import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.SymbolicFaults;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
@@ -16,6 +17,7 @@ import dev.ironwright.invariants.prover.value.Value.OptionalValue;
 import dev.ironwright.invariants.prover.value.Value.Scalar;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
@@ -46,6 +48,9 @@ public final class Library {
         if (type == Setup.class && arguments.isEmpty()) {
             return new Opaque(Layout.EMPTY);
         }
+        if (type == Faults.class && arguments.isEmpty()) {
+            return new Opaque(SymbolicFaults.NONE);
+        }
         return CollectionMethods.construct(type, arguments);
     }
 
@@ -59,6 +64,8 @@ public final class Library {
                     switch (call.qualifiedSignature()) {
                         case "Objects.equals/2" ->
                                 Value.of(Equality.of(call.argument(0), call.argument(1)));
+                        case "Function.identity/0", "UnaryOperator.identity/0" ->
+                                new Lambda(List::getFirst);
                         case "Predicate.not/1" -> negate(call.argument(0));
                         default -> CollectionMethods.callStatic(call);
                     };
@@ -75,6 +82,7 @@ public final class Library {
                     format(scalar, call);
             case Scalar scalar -> NumberMethods.call(scalar, call);
             case Opaque(Layout layout) -> new Opaque(SetupMethods.call(layout, call));
+            case Opaque(SymbolicFaults faults) -> new Opaque(FaultsMethods.call(faults, call));
             case Opaque(Layout.HostContext context) -> SetupMethods.callLocal(context, call);
             case Composite composite -> ModellingMethods.call(composite, call);
             case Lambda _ when call.qualifiedSignature().equals("Predicate.negate/0") ->

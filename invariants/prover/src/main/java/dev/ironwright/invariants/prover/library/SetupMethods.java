@@ -6,6 +6,7 @@ import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.SymbolicFaults;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.Network;
@@ -27,6 +28,9 @@ final class SetupMethods {
                     "mayStop",
                     "roundRobin",
                     "fairDelivery",
+                    "fairRestart",
+                    "fairHealing",
+                    "handlingRetries",
                     "weaklyFair",
                     "stronglyFair",
                     "weaklyFairOneOf",
@@ -54,6 +58,11 @@ final class SetupMethods {
                                     call.argument(2)));
             case "over/1" -> layout.withNetwork(networkOf(call.argument(0).term()));
             case "sharedOneOf/1" -> layout.withShared(call.collection(0));
+            case "faults/1" ->
+                    layout.withFaults(
+                            layout.faults()
+                                    .mergeWith(call.argument(0).payloadAs(SymbolicFaults.class)));
+            case "withoutFaults/0" -> layout.withFaults(SymbolicFaults.NONE);
             case "ghost/1" -> layout.withGhost(Optional.of(call.argument(0)));
             case "withoutGhost/0" -> layout.withGhost(Optional.empty());
             case "where/2", "where/3" -> layout.withRestrictedInitialStates();

@@ -21,7 +21,6 @@ import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
-import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.ReadHosts;
@@ -45,9 +44,6 @@ import java.util.stream.Stream;
 /// The initial states and the steps of a protocol or a specification, for symbolic bounds.
 /// Constraints, step constraints and capacities are ignored, which only adds executions.
 public final class TransitionSystem {
-    /// The name of the step in which a lossy network drops a packet.
-    public static final String PACKET_LOSS = "(packet loss)";
-
     private final Evaluator evaluator;
     private final Model model;
     private final Layout layout;
@@ -210,19 +206,17 @@ public final class TransitionSystem {
             throw new UnsupportedConstructException(
                     "two actions with the same name", "Rename one of them.");
         }
-        return layout.network().loses() ? Values.append(actionNames, PACKET_LOSS) : actionNames;
+        return Values.concat(actionNames, List.copyOf(EnvironmentSteps.of(this).keySet()));
     }
 
     /// Returns the condition that the named step leads to a state that satisfies a condition.
     public Term anySuccessor(
             SymbolicState state, String stepName, Function<SymbolicState, Term> condition) {
-        if (stepName.equals(PACKET_LOSS)) {
-            return packets(state, Message.class)
-                    .anyMatch(packet ->
-                            condition.apply(
-                                    state.withNetwork(
-                                            state.network()
-                                                    .after(packet, SymbolicCollection.EMPTY))));
+        var environmentStep = EnvironmentSteps.of(this).get(stepName);
+        if (environmentStep != null) {
+            return environmentStep
+                    .apply(state)
+                    .anyMatch(successor -> condition.apply(SymbolicState.of(successor)));
         }
         var type = model.action(stepName).orElseThrow();
         return evaluator

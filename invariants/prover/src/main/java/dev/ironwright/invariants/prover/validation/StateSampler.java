@@ -10,11 +10,13 @@ import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.StateClaims;
-import dev.ironwright.invariants.prover.system.TransitionSystem;
+import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.protocols.AssumedBound;
+import dev.ironwright.protocols.Assumption;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Capacity;
+import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
@@ -40,7 +42,8 @@ import java.util.stream.Stream;
 /// Runs the compiled model at fixed bounds, through the explorer's own transition tables.
 ///
 /// The instance is relaxed as the translation relaxes it: it has no constraints, capacities or
-/// `where` conditions, and its network has no order.
+/// `where` conditions, and its network has no order. Partitions are replaced by drops, and every
+/// step resets the environment, which restarts a crashed host and restores the fault budgets.
 final class StateSampler {
     private static final Set<Mistake.Kind> STEP_FAILURES =
             Set.of(Mistake.Kind.STEP_THREW, Mistake.Kind.NO_SUCH_HOST);
@@ -52,7 +55,9 @@ final class StateSampler {
             return switch (step) {
                 case Step.Taken taken -> taken.action().getClass().getSimpleName();
                 case Step.Shared shared -> shared.action().getClass().getSimpleName();
-                case Step.Drop _ -> TransitionSystem.PACKET_LOSS;
+                case Step.Drop _ -> EnvironmentSteps.PACKET_LOSS;
+                case Step.Duplicate _ -> EnvironmentSteps.PACKET_DUPLICATION;
+                case Step.Crash(var host) -> EnvironmentSteps.crashStepName(host.role());
                 case Step.Environmental _ ->
                         throw new IllegalStateException("the translation lacks the step " + step);
             };
@@ -107,7 +112,7 @@ final class StateSampler {
                         setup.shared(),
                         setup.ghost(),
                         List.of(),
-                        assumptions);
+                        Values.map(assumptions, StateSampler::withoutPartitions));
         return new Instance(
                 instance.model(),
                 instance.bounds(),
@@ -115,6 +120,26 @@ final class StateSampler {
                 instance.hosts(),
                 instance.actions(),
                 instance.domains());
+    }
+
+    private static Assumption withoutPartitions(Assumption assumption) {
+        return assumption instanceof Faults faults
+                ? new Faults(
+                        faults.crashes(),
+                        Math.max(faults.drops(), faults.partitions()),
+                        faults.duplicates(),
+                        0,
+                        faults.clocks())
+                : assumption;
+    }
+
+    private GlobalState withInitialEnvironment(GlobalState state) {
+        return new GlobalState(
+                state.hosts(),
+                state.network(),
+                state.shared(),
+                state.ghost(),
+                initialStates.getFirst().environment());
     }
 
     private Instance withClaims(List<ClaimType> claims) {
@@ -193,7 +218,8 @@ final class StateSampler {
                         .filter(_ -> random.nextInt(5) > 0)
                         .toList(),
                 source.get().shared(),
-                source.get().ghost());
+                source.get().ghost(),
+                baseState.environment());
     }
 
     /// Returns all transitions from a state, or empty if a step fails.
@@ -214,13 +240,16 @@ final class StateSampler {
                         transitions.add(
                                 new Transition(
                                         row.event(i).step(),
-                                        Suppliers.memoize(() -> codec.decode(arrival.state()))));
+                                        Suppliers.memoize(() ->
+                                                withInitialEnvironment(
+                                                        codec.decode(arrival.state())))));
                     }
                 }
             }
         } catch (MistakeException e) {
             rejectOverflow(e);
-            if (!STEP_FAILURES.contains(e.mistake().kind())) {
+            boolean isCrashWithoutOutcome = e.mistake().what().startsWith("a crash has no outcome");
+            if (!STEP_FAILURES.contains(e.mistake().kind()) && !isCrashWithoutOutcome) {
                 throw e;
             }
             return Optional.empty();

@@ -172,7 +172,13 @@ public final class TranslationValidator {
                                                 stepName -> model.stepFails(current, stepName))));
                 return;
             }
-            for (var stepName : system.stepNames()) {
+            var stepNames = system.stepNames();
+            for (var transition : transitions.get()) {
+                if (!stepNames.contains(transition.stepName())) {
+                    throw mismatch("\"" + transition.stepName() + " is a step\"", true);
+                }
+            }
+            for (var stepName : stepNames) {
                 var stepTransitions =
                         Values.filter(
                                 transitions.get(),

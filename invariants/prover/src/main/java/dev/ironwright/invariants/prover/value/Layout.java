@@ -16,10 +16,17 @@ public record Layout(
         Network network,
         Optional<SymbolicCollection> initialShared,
         Optional<Value> initialGhost,
-        boolean restrictsInitialStates) {
+        boolean restrictsInitialStates,
+        SymbolicFaults faults) {
 
     public static final Layout EMPTY =
-            new Layout(List.of(), new Setup().network(), Optional.empty(), Optional.empty(), false);
+            new Layout(
+                    List.of(),
+                    new Setup().network(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    SymbolicFaults.NONE);
 
     /// The symbolic counterpart of a `Local`.
     public record HostContext(Layout layout, Role role, Value self) {}
@@ -48,23 +55,36 @@ public record Layout(
                 network,
                 initialShared,
                 initialGhost,
-                restrictsInitialStates);
+                restrictsInitialStates,
+                faults);
     }
 
     public Layout withNetwork(Network newNetwork) {
-        return new Layout(roles, newNetwork, initialShared, initialGhost, restrictsInitialStates);
+        return new Layout(
+                roles, newNetwork, initialShared, initialGhost, restrictsInitialStates, faults);
     }
 
     public Layout withShared(SymbolicCollection initialValues) {
         return new Layout(
-                roles, network, Optional.of(initialValues), initialGhost, restrictsInitialStates);
+                roles,
+                network,
+                Optional.of(initialValues),
+                initialGhost,
+                restrictsInitialStates,
+                faults);
     }
 
     public Layout withGhost(Optional<Value> initialValue) {
-        return new Layout(roles, network, initialShared, initialValue, restrictsInitialStates);
+        return new Layout(
+                roles, network, initialShared, initialValue, restrictsInitialStates, faults);
     }
 
     public Layout withRestrictedInitialStates() {
-        return new Layout(roles, network, initialShared, initialGhost, true);
+        return new Layout(roles, network, initialShared, initialGhost, true, faults);
+    }
+
+    public Layout withFaults(SymbolicFaults newFaults) {
+        return new Layout(
+                roles, network, initialShared, initialGhost, restrictsInitialStates, newFaults);
     }
 }

@@ -1,0 +1,98 @@
+package dev.ironwright.invariants.prover.system;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.SymbolicFaults.RoleCrashes;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.protocols.Message;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+
+/// The steps of the environment: packet loss, packet duplication and crashes.
+///
+/// A crashed host restarts at once, and a partition is only a reason to lose packets. Being down
+/// or cut off merely disables steps, so ignoring it adds executions. Restarts and changes of
+/// partitions are stuttering steps, because no translated claim reads the `Environment`.
+public final class EnvironmentSteps {
+    public static final String PACKET_LOSS = "(packet loss)";
+    public static final String PACKET_DUPLICATION = "(packet duplication)";
+
+    private EnvironmentSteps() {}
+
+    /// Returns the name of the step in which a host of the named role crashes.
+    public static String crashStepName(String roleName) {
+        return "(" + roleName + " crash)";
+    }
+
+    /// Returns the successor function of each step that some bounds allow, by name.
+    static Map<String, Function<SymbolicState, SymbolicCollection>> of(TransitionSystem system) {
+        var network = system.layout().network();
+        var faults = system.layout().faults();
+        var stepsByName = new LinkedHashMap<String, Function<SymbolicState, SymbolicCollection>>();
+        var allowsLoss =
+                Terms.or(
+                        Terms.truth(network.loses()),
+                        faults.allowsDrops(),
+                        faults.allowsPartitions());
+        if (network.consumes() && !allowsLoss.isFalse()) {
+            stepsByName.put(
+                    PACKET_LOSS,
+                    state ->
+                            packetsIf(allowsLoss, system, state)
+                                    .map(packet ->
+                                            transfer(state, packet, SymbolicCollection.EMPTY)));
+        }
+        if (network.consumes() && !faults.allowsDuplicates().isFalse()) {
+            stepsByName.put(
+                    PACKET_DUPLICATION,
+                    state ->
+                            packetsIf(faults.allowsDuplicates(), system, state)
+                                    .map(packet ->
+                                            transfer(
+                                                    state,
+                                                    Marker.UNDEFINED,
+                                                    SymbolicCollection.of(packet))));
+        }
+        for (var role : system.layout().roles()) {
+            if (!faults.allowsCrashesOf(role.stateClass()).isFalse()) {
+                stepsByName.put(
+                        crashStepName(Role.nameOf(role.stateClass())),
+                        state ->
+                                faults.crashesOf(role.stateClass()).stream()
+                                        .map(crashes -> crashSuccessors(state, role, crashes))
+                                        .reduce(SymbolicCollection::concat)
+                                        .orElseThrow());
+            }
+        }
+        return stepsByName;
+    }
+
+    private static SymbolicCollection packetsIf(
+            Term condition, TransitionSystem system, SymbolicState state) {
+        return system.packets(state, Message.class).filter(_ -> condition);
+    }
+
+    private static Value transfer(
+            SymbolicState state, Value removedPacket, SymbolicCollection addedPackets) {
+        return state.withNetwork(state.network().after(removedPacket, addedPackets)).asValue();
+    }
+
+    private static SymbolicCollection crashSuccessors(
+            SymbolicState state, Role role, RoleCrashes crashes) {
+        return state.hostsOf(role)
+                .filter(_ -> crashes.isAllowed())
+                .flatMap(host -> {
+                    var newStates = crashes.statesAfterCrash().call(host.field(1)).elements();
+                    Failures.failIf(newStates.isEmpty());
+                    return newStates.map(newState ->
+                            state.withHostState(role, Role.indexOf(host.field(0)), newState)
+                                    .asValue());
+                });
+    }
+}
