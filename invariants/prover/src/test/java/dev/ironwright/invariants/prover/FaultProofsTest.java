@@ -114,15 +114,15 @@ class FaultProofsTest {
 
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiter = '@',
             textBlock =
                     """
-                    crashes(Voter.class, 1, v -> v.index == 1000 ? forget(v) : v)                    # preserves VoteIsRecorded
-                    crashesOneOf(Voter.class, 1, v -> List.of(v, v.index == 1000 ? forget(v) : v))   # preserves VoteIsRecorded
-                    crashes(Voter.class, bounds.voters() > 1000 ? 1 : 0, Voting::forget)             # preserves VoteIsRecorded
-                    crashes(Voter.class, 1, Voting::forget)).faults(new Faults().crashes(Voter.class, bounds.voters() < 1000 ? 1 : 0, v -> v) # preserves VoteIsRecorded
-                    crashes(Voter.class, 1, v -> v.index == 1000 && v.draft.get() ? recover(v) : v)  # runs without errors
-                    crashesOneOf(Voter.class, 1, v -> v.hasVoted ? List.of() : List.of(v))           # runs without errors
+                    crashes(Voter.class, 1, v -> v.index == 1000 ? forget(v) : v)                    @ preserves VoteIsRecorded
+                    crashesOneOf(Voter.class, 1, v -> List.of(v, v.index == 1000 ? forget(v) : v))   @ preserves VoteIsRecorded
+                    crashes(Voter.class, bounds.voters() > 1000 ? 1 : 0, Voting::forget)             @ preserves VoteIsRecorded
+                    crashes(Voter.class, 1, Voting::forget)).faults(new Faults().crashes(Voter.class, bounds.voters() < 1000 ? 1 : 0, v -> v) @ preserves VoteIsRecorded
+                    crashes(Voter.class, 1, v -> v.index == 1000 && v.draft.get() ? recover(v) : v)  @ runs without errors
+                    crashesOneOf(Voter.class, 1, v -> v.hasVoted ? List.of() : List.of(v))           @ runs without errors
                     """)
     void faultyCrashIsNotProved(String crashes, String obligation) {
         assertEquals(

@@ -68,27 +68,27 @@ class ValidationTest {
     /// The columns are a text of the compiled source, and what the translator reads instead.
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiter = '@',
             textBlock =
                     """
-                    new Node(0, Set.of())           # new Node(1, Set.of())
-                    self.level >= 2                 # self.level >= 1
-                    self.level >= 2                 # self.level > 2
-                    self.level + 1                  # self.level + 1 - self.level / 1
-                    at.next()                       # at.self()
-                    new Note(self.level)            # new Note(0)
-                    in.source()                     # in.destination()
-                    count + 1                       # count + 2
-                    Network.UNORDERED               # Network.UNORDERED_DUPLICATING
-                    Network.UNORDERED               # Network.UNORDERED_LOSSY
-                    new Node(n.level, Set.of())     # n
-                    level <= 2                      # level <= 1
-                    level >= node.before()          # level == node.before()
-                    at.next()                       # at.role().size() > 7 ? at.self() : at.next()
-                    at.next()                       # at.index() > 7 ? at.self() : at.next()
-                    level <= 2                      # level <= 2 && node.id().index() < 8
-                    .duplicates(1)                  # .duplicates(0)
-                    Node.class, 1                   # Node.class, 0
+                    new Node(0, Set.of())           @ new Node(1, Set.of())
+                    self.level >= 2                 @ self.level >= 1
+                    self.level >= 2                 @ self.level > 2
+                    self.level + 1                  @ self.level + 1 - self.level / 1
+                    at.next()                       @ at.self()
+                    new Note(self.level)            @ new Note(0)
+                    in.source()                     @ in.destination()
+                    count + 1                       @ count + 2
+                    Network.UNORDERED               @ Network.UNORDERED_DUPLICATING
+                    Network.UNORDERED               @ Network.UNORDERED_LOSSY
+                    new Node(n.level, Set.of())     @ n
+                    level <= 2                      @ level <= 1
+                    level >= node.before()          @ level == node.before()
+                    at.next()                       @ at.role().size() > 7 ? at.self() : at.next()
+                    at.next()                       @ at.index() > 7 ? at.self() : at.next()
+                    level <= 2                      @ level <= 2 && node.id().index() < 8
+                    .duplicates(1)                  @ .duplicates(0)
+                    Node.class, 1                   @ Node.class, 0
                     """)
     void mistranslationIsAnInternalError(String compiledText, String translatedText) {
         var mismatchedModel =

@@ -37,7 +37,7 @@ final class ValuesMethods {
             case "only/2" ->
                     call.collection(0)
                             .asList()
-                            .flatMap(Choices::alternativesOf)
+                            .flatMap(Choices::casesOf)
                             .filter(element ->
                                     ModellingMethods.isInstance(
                                             element, call.argument(1).payloadAs(Class.class)));

@@ -47,9 +47,18 @@ public final class AggregateAxioms {
             List<Term> formulas,
             List<Universe> universes,
             Selection selection) {
+        var rewrittenUniverses =
+                universes.stream()
+                        .map(universe ->
+                                Aggregates.occurIn(universe.size)
+                                        ? new Universe(
+                                                aggregates.eliminate(universe.body, false),
+                                                aggregates.eliminate(universe.size, false))
+                                        : universe)
+                        .toList();
         var generator =
                 new AggregateAxioms(
-                        aggregates, aggregates.familiesIn(formulas), universes, selection);
+                        aggregates, aggregates.familiesIn(formulas), rewrittenUniverses, selection);
         generator.families.forEach(generator::addAxiomsOf);
         return generator.axioms;
     }

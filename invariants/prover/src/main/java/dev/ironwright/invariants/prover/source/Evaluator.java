@@ -23,6 +23,7 @@ import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,9 +126,12 @@ public final class Evaluator {
             throw new UnsupportedConstructException(
                     "a constructor that is not canonical", "Use a static factory method.");
         }
+        // The fields are assigned after a compact constructor, so their use is rejected.
+        var unassignedFields =
+                Collections.<Value>nCopies(arguments.size(), new Value.Opaque("unassigned"));
         return inline(
                 constructor,
-                Marker.UNDEFINED,
+                new Composite(type, unassignedFields),
                 arguments,
                 bindings ->
                         UnknownValues.completeRecord(

@@ -20,7 +20,6 @@ import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.UnaryTree;
-import com.sun.source.tree.VariableTree;
 
 import dev.ironwright.invariants.prover.library.LibraryCall;
 import dev.ironwright.invariants.prover.library.ModellingMethods;
@@ -54,11 +53,13 @@ final class Expressions {
     private final SourceIndex sources;
     private final Evaluator evaluator;
     private final Operators operators;
+    private final StaticFields staticFields;
 
     Expressions(SourceIndex sources, Evaluator evaluator) {
         this.sources = sources;
         this.evaluator = evaluator;
         operators = new Operators(sources);
+        staticFields = new StaticFields(sources, evaluator);
     }
 
     Value evaluate(ExpressionTree expression, Bindings bindings) {
@@ -193,7 +194,7 @@ final class Expressions {
             return Value.constant(field.getConstantValue());
         }
         if (variable.getModifiers().contains(Modifier.STATIC)) {
-            return readStaticField(variable);
+            return staticFields.read(variable);
         }
         if (variable.getKind() != ElementKind.FIELD
                 || name.equals("super")
@@ -209,21 +210,6 @@ final class Expressions {
                                                 "the field "
                                                         + name
                                                         + ", which is not a record component")));
-    }
-
-    private Value readStaticField(Element field) {
-        if (field.getModifiers().contains(Modifier.FINAL)
-                && !sources.hasStaticInitializer()
-                && sources.declarationOf(field) instanceof VariableTree declaration
-                && declaration.getInitializer() != null) {
-            return evaluator.evaluateBody(
-                    declaration.getInitializer(),
-                    new Bindings(Marker.UNDEFINED),
-                    _ -> Marker.UNDEFINED);
-        }
-        throw new UnsupportedConstructException(
-                "the static field " + field.getSimpleName(),
-                "Use a final field with an initializer, and no static blocks.");
     }
 
     private Value evaluateNew(NewClassTree creation, Bindings bindings) {
@@ -286,6 +272,11 @@ final class Expressions {
     }
 
     private Value function(Tree declaration, Function<List<Value>, Value> body) {
+        if (sources.overridesWithDefaultMethod(sources.typeOf(declaration))) {
+            throw new UnsupportedConstructException(
+                    "a lambda whose interface overrides a method with a default method",
+                    "Use a record, or an interface that extends no other.");
+        }
         return new Lambda(arguments ->
                 sources.locatedAt(
                         declaration, () -> Failures.possiblySkipped(() -> body.apply(arguments))));

@@ -31,9 +31,11 @@ import java.util.function.Supplier;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
@@ -225,6 +227,19 @@ public final class SourceIndex {
                         declaration);
             }
         }
+    }
+
+    /// Returns true if an interface of the model, or one that it extends, may replace an inherited
+    /// method. A lambda does not record its interface, so such a call could not be dispatched.
+    boolean overridesWithDefaultMethod(TypeMirror interfaceType) {
+        return interfaceType instanceof DeclaredType declaredType
+                && declaredType.asElement() instanceof TypeElement type
+                && declarationOf(type) != null
+                && !type.getInterfaces().isEmpty()
+                && (ElementFilter.methodsIn(type.getEnclosedElements()).stream()
+                                .anyMatch(ExecutableElement::isDefault)
+                        || type.getInterfaces().stream()
+                                .anyMatch(this::overridesWithDefaultMethod));
     }
 
     /// Runs an evaluation, and reports unsupported constructs without a location at this tree.

@@ -25,6 +25,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Marker;
@@ -146,7 +147,8 @@ final class Statements {
                 LibraryCall.isArray(iterable)
                         ? iterable.payloadAs(LibraryCall.Array.class).elements()
                         : iterable.elements();
-        if (elements.isOrdered()
+        if (Translation.mayUnroll(loop)
+                && elements.isOrdered()
                 && elements.size().isNumber()
                 && elements.size().value() <= MAX_UNROLLED_ITERATIONS) {
             var values =
@@ -187,6 +189,9 @@ final class Statements {
         // An enclosing loop that was unrolled may have left values in this loop's own variables.
         var outerBindings = bindings.without(variable -> isDeclaredIn(loop, variable));
         boolean mayReturn = containsReturn(loop);
+        if (mayReturn) {
+            Translation.noteSearchedLoop(loop);
+        }
         var returnedValues =
                 elements.flatMap(element -> {
                     Supplier<Value> iteration =

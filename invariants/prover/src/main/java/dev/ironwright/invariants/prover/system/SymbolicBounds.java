@@ -7,6 +7,7 @@ import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.UnknownValues;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.Range;
 import dev.ironwright.protocols.Values;
@@ -15,6 +16,7 @@ import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +32,7 @@ public final class SymbolicBounds {
     private final List<String> keptMaximums;
     private final Map<String, String> fixedSettings;
     private final List<Term> rangeConditions = new ArrayList<>();
+    private final Set<String> boundNames = new HashSet<>();
     private final List<String> descriptions = new ArrayList<>();
     private final Failures.Attempt<Value> construction;
 
@@ -90,6 +93,10 @@ public final class SymbolicBounds {
                         .filter(candidate -> candidate.name().equals(name))
                         .findFirst()
                         .orElseThrow();
+        if (!boundNames.add(name)) {
+            throw new UnsupportedConstructException(
+                    "two bounds with the name " + name, "Rename one of them.");
+        }
         var fixedSetting = fixedSettings.get(name);
         if (fixedSetting != null) {
             descriptions.add(name + " = " + fixedSetting);

@@ -24,6 +24,7 @@ import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.StepConjunction;
 import dev.ironwright.protocols.StepInvariant;
+import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
@@ -95,7 +96,8 @@ public final class SymbolicClaim implements Property {
     private void requireOneKind() {
         if (SAFETY_KINDS.stream().filter(type::is).count() != 1
                 || type.is(Constraint.class)
-                || type.is(Reachable.class)) {
+                || type.is(Reachable.class)
+                || type.is(Temporal.class)) {
             throw new UnsupportedConstructException(
                     "a claim of several kinds", "Declare one record for each kind.");
         }

@@ -50,7 +50,7 @@ record SymbolicNetwork(
     /// Splits each packet whose message may have several classes.
     static SymbolicCollection splitByMessageClass(SymbolicCollection packets) {
         return packets.flatMap(packet ->
-                Choices.alternativesOf(packet.field(MESSAGE_FIELD))
+                Choices.casesOf(packet.field(MESSAGE_FIELD))
                         .map(message ->
                                 Value.composite(
                                         Packet.class,

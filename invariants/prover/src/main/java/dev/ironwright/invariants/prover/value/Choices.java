@@ -78,7 +78,9 @@ public final class Choices {
             case AnyOf(var candidates) ->
                     anyElementOf(
                             candidates.flatMap(candidate ->
-                                    alternativesOf(mapAlternatives(candidate, operation))));
+                                    Failures.possiblySkipped(() ->
+                                            alternativesOf(
+                                                    mapAlternatives(candidate, operation)))));
             default -> value == Marker.UNDEFINED ? value : operation.apply(value);
         };
     }
@@ -94,6 +96,17 @@ public final class Choices {
                     value == Marker.UNDEFINED
                             ? SymbolicCollection.EMPTY
                             : SymbolicCollection.of(value);
+        };
+    }
+
+    /// Returns a collection with this one value, split by its structure. Unlike [#alternativesOf],
+    /// it never has more than one element, so it can stand for the value in a collection.
+    public static SymbolicCollection casesOf(Value value) {
+        return switch (value) {
+            case Choice(var condition, var ifTrue, var ifFalse) ->
+                    SymbolicCollection.merge(condition, casesOf(ifTrue), casesOf(ifFalse));
+            case AnyOf _ -> throw value.unsupportedUse();
+            default -> alternativesOf(value);
         };
     }
 

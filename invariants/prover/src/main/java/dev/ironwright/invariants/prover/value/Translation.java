@@ -1,8 +1,10 @@
 package dev.ironwright.invariants.prover.value;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// The state that all symbolic evaluation of one proof shares. It is bound to the current thread,
@@ -11,6 +13,7 @@ public final class Translation {
     private static final ScopedValue<Translation> CURRENT = ScopedValue.newInstance();
 
     private final List<String> strings = new ArrayList<>();
+    private final Set<Object> searchedLoops = new HashSet<>();
     private final Failures failures = new Failures();
     private final Runnable deadlineCheck;
     private int approximationCount;
@@ -49,6 +52,18 @@ public final class Translation {
         return 0 <= id && id < knownStrings.size()
                 ? Optional.of(knownStrings.get((int) id))
                 : Optional.empty();
+    }
+
+    /// Records that a loop with an early exit has been evaluated without unrolling, which
+    /// over-approximates its results and exceptions.
+    public static void noteSearchedLoop(Object loop) {
+        CURRENT.get().searchedLoops.add(loop);
+    }
+
+    /// Returns false for a loop that must stay approximate even where its length is known. A claim
+    /// could otherwise be proved in a weaker form than the one in which it is assumed.
+    public static boolean mayUnroll(Object loop) {
+        return !CURRENT.get().searchedLoops.contains(loop);
     }
 
     /// Records that "some element" has been substituted for one that Java determines by order.

@@ -1,0 +1,105 @@
+package dev.ironwright.invariants.prover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.Checker;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.testing.Seeds;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Checks with the explorer that the lemmas which are proved for random models hold.
+class RandomProofsTest {
+    private static final int MAX_NODES = 3;
+    private static final int MAX_STATES = 2000;
+
+    /// The numbers of lemmas that were proved, and that the solver had to reject.
+    private record LemmaCounts(long proved, long rejectedBySolver) {}
+
+    @Tag("integration")
+    @Test
+    void provedLemmasHoldInTwoRandomModels() {
+        var counts = checkModels(2);
+        assertTrue(counts.proved + counts.rejectedBySolver > 0, counts::toString);
+    }
+
+    @Tag("long")
+    @Test
+    void provedLemmasHoldInManyRandomModels() {
+        int modelCount = Integer.getInteger("proofs.models", 200);
+        var counts = checkModels(modelCount);
+        System.out.println(modelCount + " models: " + counts);
+        int lemmaCount = modelCount * RandomProvableSource.LEMMA_COUNT;
+        assertTrue(counts.proved > lemmaCount / 8, counts::toString);
+        assertTrue(counts.rejectedBySolver > lemmaCount / 8, counts::toString);
+    }
+
+    private static LemmaCounts checkModels(int modelCount) {
+        long provedCount = 0;
+        long rejectedCount = 0;
+        for (int i = 0; i < modelCount; i++) {
+            var source = RandomProvableSource.of(Seeds.of(i));
+            var context = "seed " + Seeds.of(i) + "\n" + source;
+            var model = TestModels.load(source);
+            var request =
+                    ProofRequest.DEFAULT
+                            .withProperties(List.of("Trivial"))
+                            .withCounterexampleSearch(false);
+            var report = Prover.prove(model, request, new Control(), _ -> {});
+            assertEquals(new ProofOutcome.Proved(), report.outcome(), context);
+            var omissionReasons = report.omittedClaims().values();
+            assertFalse(
+                    omissionReasons.stream().anyMatch(reason -> reason.startsWith("not supported")),
+                    omissionReasons + context);
+            for (int nodeCount = 1; nodeCount <= MAX_NODES; nodeCount++) {
+                assertNoViolation(model, report.provedClaims(), nodeCount, context);
+            }
+            provedCount += report.provedClaims().size() - 1;
+            rejectedCount +=
+                    omissionReasons.stream()
+                            .filter(reason -> reason.startsWith("not proved"))
+                            .count();
+        }
+        return new LemmaCounts(provedCount, rejectedCount);
+    }
+
+    private static void assertNoViolation(
+            Loaded model, List<String> claimNames, int nodeCount, String context) {
+        var settings =
+                Map.of(
+                        "nodes",
+                        Integer.toString(nodeCount),
+                        "key",
+                        Integer.toString(RandomProvableSource.UNSAMPLED_KEY));
+        var verdict =
+                Checker.check(
+                                model.model()
+                                        .within(settings, Optional.empty())
+                                        .claiming(claimNames),
+                                Plan.DEFAULT
+                                        .withWorkers(1)
+                                        .withDeadlock(false)
+                                        .withMaxStates(MAX_STATES),
+                                new Control(),
+                                _ -> {})
+                        .verdict();
+        boolean overflows =
+                verdict instanceof Verdict.Failed(var error, var _)
+                        && error.what().contains("overflow");
+        assertTrue(
+                verdict instanceof Verdict.Holds
+                        || verdict instanceof Verdict.HoldsWithin
+                        || overflows,
+                () -> verdict + " with " + settings + ", " + context);
+    }
+}
