@@ -160,7 +160,7 @@ final class RandomProvableSource {
     private RandomProvableSource(long seed) {
         // Consecutive seeds would otherwise start with almost the same choices.
         random = new Random(new Random(seed).nextLong());
- usesAggregates = Math.floorMod(seed, 8) == 7;
+        usesAggregates = Math.floorMod(seed, 8) == 7;
     }
 
     /// Returns a model with the invariants `Trivial`, `Lemma0`, `Lemma1` and so on.
@@ -195,7 +195,7 @@ final class RandomProvableSource {
         var candidates =
                 Objects.requireNonNull(EXPRESSIONS.get(placeholder)).stream()
                         .filter(text -> usesAggregates || !AGGREGATE.matcher(text).find())
-.filter(text -> !isNested || depth < MAX_DEPTH || !text.contains("#"))
+                        .filter(text -> !isNested || depth < MAX_DEPTH || !text.contains("#"))
                         .toList();
         return fill(pick(candidates), isNested ? depth + 1 : depth);
     }

@@ -231,7 +231,6 @@ class SoundnessTest {
                         }
                         """);
         TestModels.assertProved(TestModels.prove(source));
-        
     }
 
     @Test
