@@ -30,17 +30,19 @@ class MutantProofsTest {
     private static final int MAX_STATES = 200_000;
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "lock",
-                "lock-server",
-                "two-phase-commit",
-                "ring-election",
-                "raft-election",
-                "paxos-proof",
-                "paxos-votes"
-            })
+    @ValueSource(strings = {"lock", "lock-server", "two-phase-commit", "ring-election"})
     void killedMutantIsNotProved(String sample) {
+        assertKilledMutantsAreRejected(sample);
+    }
+
+    /// The solver can take a minute to give up on each of these.
+    @ParameterizedTest
+    @ValueSource(strings = {"raft-election", "paxos-proof", "paxos-votes"})
+    void killedMutantWithQuorumsIsNotProved(String sample) {
+        assertKilledMutantsAreRejected(sample);
+    }
+
+    private static void assertKilledMutantsAreRejected(String sample) {
         var original = Loader.load(sample);
         var mutants = Mutator.mutants(original);
         int stride = Integer.getInteger("proofs.stride", 1);

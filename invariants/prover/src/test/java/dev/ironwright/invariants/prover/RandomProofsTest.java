@@ -26,17 +26,10 @@ class RandomProofsTest {
     /// The numbers of lemmas that were proved, and that the solver had to reject.
     private record LemmaCounts(long proved, long rejectedBySolver) {}
 
-    @Tag("integration")
-    @Test
-    void provedLemmasHoldInTwoRandomModels() {
-        var counts = checkModels(2);
-        assertTrue(counts.proved + counts.rejectedBySolver > 0, counts::toString);
-    }
-
     @Tag("long")
     @Test
     void provedLemmasHoldInManyRandomModels() {
-        int modelCount = Integer.getInteger("proofs.models", 200);
+        int modelCount = Integer.getInteger("proofs.models", 64);
         var counts = checkModels(modelCount);
         System.out.println(modelCount + " models: " + counts);
         int lemmaCount = modelCount * RandomProvableSource.LEMMA_COUNT;

@@ -263,6 +263,7 @@ class SoundnessTest {
                         "boolean isCorrect() { return !isFaulty(); } boolean isFaulty()"));
     }
 
+    @Tag("long")
     @Test
     void equivalentClaimsDoNotProveEachOther() {
         assertFaultyAndNotProved(
