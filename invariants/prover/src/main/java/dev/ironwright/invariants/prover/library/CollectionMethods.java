@@ -144,6 +144,16 @@ final class CollectionMethods {
                 Failures.failIf(Terms.less(call.integer(0), Terms.ZERO));
                 yield slice(elements.evaluated(), call.integer(0), elements.size());
             }
+            case "subList/2" -> {
+                Failures.failIf(
+                        Terms.not(
+                                Terms.and(
+                                        Terms.atMost(Terms.ZERO, call.integer(0)),
+                                        Terms.atMost(call.integer(0), call.integer(1)),
+                                        Terms.atMost(call.integer(1), elements.size()))));
+                yield slice(elements, call.integer(0), call.integer(1));
+            }
+            case "min/0", "max/0" -> Extremes.ofStream(elements, call);
             case "indexOf/1" ->
                     Value.of(
                             Terms.least(

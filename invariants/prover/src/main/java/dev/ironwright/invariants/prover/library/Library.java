@@ -4,7 +4,9 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Layout;
+import dev.ironwright.invariants.prover.value.Nulls;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
@@ -21,6 +23,8 @@ import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Setup;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +50,9 @@ public final class Library {
         if (type == Setup.class && arguments.isEmpty()) {
             return new Opaque(Layout.EMPTY);
         }
+        if (type == HashMap.class || type == LinkedHashMap.class) {
+            return MapMethods.construct(arguments);
+        }
         return CollectionMethods.construct(type, arguments);
     }
 
@@ -53,12 +60,24 @@ public final class Library {
         return switch (call.owner()) {
             case "Math", "Integer", "Long" -> NumberMethods.callStatic(call);
             case "Values" -> ValuesMethods.callStatic(call);
+            case "Map" -> MapMethods.callStatic(call);
             case "Outcome", "HostId" -> ModellingMethods.callStatic(call);
             case "Optional" -> OptionalMethods.callStatic(call);
             default ->
                     switch (call.qualifiedSignature()) {
                         case "Objects.equals/2" ->
                                 Value.of(Equality.of(call.argument(0), call.argument(1)));
+                        case "Objects.isNull/1" -> Value.of(Nulls.isNull(call.argument(0)));
+                        case "Objects.nonNull/1" ->
+                                Value.of(Terms.not(Nulls.isNull(call.argument(0))));
+                        case "Objects.requireNonNull/1" -> call.argument(0);
+                        case "Objects.requireNonNullElse/2" ->
+                                Choices.merge(
+                                        Nulls.isNull(call.argument(0)),
+                                        call.argument(1),
+                                        Nulls.withoutNull(call.argument(0)));
+                        case "Collections.min/1", "Collections.max/1" ->
+                                Extremes.ofCollection(call);
                         case "Predicate.not/1" -> negate(call.argument(0));
                         default -> CollectionMethods.callStatic(call);
                     };
@@ -69,6 +88,10 @@ public final class Library {
     public static Value call(Value receiver, LibraryCall call) {
         return switch (receiver) {
             case SymbolicCollection collection -> CollectionMethods.call(collection, call);
+            case SymbolicMap map -> MapMethods.call(map, call);
+            case Composite entry when entry.type() == Map.Entry.class ->
+                    MapMethods.callOnEntry(entry, call);
+            case Opaque(Extremes.OptionalNumber optionalNumber) -> optionalNumber.call(call);
             case OptionalValue optional -> OptionalMethods.call(optional, call);
             case Scalar scalar
                     when scalar.type() == String.class && call.name().equals("formatted") ->
@@ -86,7 +109,22 @@ public final class Library {
     /// Returns the collection after a call that changes it.
     public static Value mutate(Value receiver, LibraryCall call) {
         return Choices.mapAlternatives(
-                receiver, collection -> CollectionMethods.mutate(collection.elements(), call));
+                receiver,
+                collection ->
+                        collection instanceof SymbolicMap map
+                                ? MapMethods.mutate(map, call)
+                                : CollectionMethods.mutate(collection.elements(), call));
+    }
+
+    /// Returns the result of a call that changes a collection, given the collection before it.
+    public static Value resultOfMutation(Value receiver, LibraryCall call) {
+        if (receiver instanceof SymbolicMap map
+                && Set.of("put/2", "putIfAbsent/2", "remove/1").contains(call.signature())) {
+            return map.getOrDefault(call.argument(0), Marker.NULL);
+        }
+        throw new UnsupportedConstructException(
+                "the result of " + call.owner() + "." + call.name(),
+                "Read the collection first, and change it in a statement of its own.");
     }
 
     /// Returns the values of the functions that stand for library methods, for validation.

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.prover.library;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Nulls;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Marker;
@@ -17,6 +18,10 @@ final class OptionalMethods {
     static Value callStatic(LibraryCall call) {
         return switch (call.signature()) {
             case "of/1" -> new OptionalValue(Terms.TRUE, call.argument(0));
+            case "ofNullable/1" ->
+                    new OptionalValue(
+                            Terms.not(Nulls.isNull(call.argument(0))),
+                            Nulls.withoutNull(call.argument(0)));
             case "empty/0" -> OptionalValue.EMPTY;
             default -> throw call.unsupported();
         };

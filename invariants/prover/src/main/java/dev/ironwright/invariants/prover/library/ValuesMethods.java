@@ -4,6 +4,7 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 
 /// The operations of the modelling API's `Values` on sets and lists.
@@ -41,6 +42,11 @@ final class ValuesMethods {
                             .filter(element ->
                                     ModellingMethods.isInstance(
                                             element, call.argument(1).payloadAs(Class.class)));
+            case "put/3", "remove/2", "restrict/2", "mapOf/2" -> MapMethods.callStatic(call);
+            case "subsets/1" ->
+                    throw new UnsupportedConstructException(
+                            "the subsets of a collection",
+                            "Count the elements that qualify, or choose one element in each step.");
             default -> throw call.unsupported();
         };
     }

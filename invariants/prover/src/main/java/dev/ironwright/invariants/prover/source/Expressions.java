@@ -1,12 +1,9 @@
 package dev.ironwright.invariants.prover.source;
 
 import com.sun.source.tree.BinaryTree;
-import com.sun.source.tree.CaseTree;
 import com.sun.source.tree.ConditionalExpressionTree;
-import com.sun.source.tree.ConstantCaseLabelTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
-import com.sun.source.tree.InstanceOfTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberReferenceTree;
@@ -14,9 +11,7 @@ import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
-import com.sun.source.tree.PatternCaseLabelTree;
 import com.sun.source.tree.SwitchExpressionTree;
-import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.UnaryTree;
@@ -26,17 +21,19 @@ import dev.ironwright.invariants.prover.library.LibraryCall;
 import dev.ironwright.invariants.prover.library.ModellingMethods;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
-import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Nulls;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Lambda;
 import dev.ironwright.invariants.prover.value.Value.Marker;
 import dev.ironwright.protocols.Copyable;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -51,6 +48,14 @@ import javax.lang.model.type.DeclaredType;
 
 /// Evaluates expressions, which have no side effects in the supported subset.
 final class Expressions {
+    /// The static methods whose arguments may be null.
+    private static final Set<String> NULL_TESTS =
+            Set.of(
+                    "java.util.Objects.equals",
+                    "java.util.Objects.isNull",
+                    "java.util.Objects.nonNull",
+                    "java.util.Optional.ofNullable");
+
     private final SourceIndex sources;
     private final Evaluator evaluator;
     private final Operators operators;
@@ -61,7 +66,17 @@ final class Expressions {
         operators = new Operators(sources);
     }
 
+    Patterns patterns() {
+        return new Patterns(sources, evaluator, this);
+    }
+
+    /// Evaluates an expression, and records a failure if it is null.
     Value evaluate(ExpressionTree expression, Bindings bindings) {
+        return sources.locatedAt(
+                expression, () -> Nulls.requireNonNull(evaluateNullable(expression, bindings)));
+    }
+
+    Value evaluateNullable(ExpressionTree expression, Bindings bindings) {
         return sources.locatedAt(
                 expression,
                 () ->
@@ -70,8 +85,12 @@ final class Expressions {
     }
 
     private Value evaluateByKind(ExpressionTree expression, Bindings bindings) {
+        if (Patterns.isTypeTest(expression)) {
+            return Value.of(patterns().test(expression, bindings).condition());
+        }
         return switch (expression) {
-            case ParenthesizedTree parentheses -> evaluate(parentheses.getExpression(), bindings);
+            case ParenthesizedTree parentheses ->
+                    evaluateNullable(parentheses.getExpression(), bindings);
             case LiteralTree literal -> Value.constant(literal.getValue());
             case IdentifierTree name when name.getName().contentEquals("this") ->
                     bindings.receiver();
@@ -86,24 +105,17 @@ final class Expressions {
             case BinaryTree binary ->
                     operators.applyBinary(
                             binary,
-                            evaluate(binary.getLeftOperand(), bindings),
-                            () -> evaluate(binary.getRightOperand(), bindings));
-            case ConditionalExpressionTree choice ->
-                    Choices.branch(
-                            evaluate(choice.getCondition(), bindings).condition(),
-                            () -> evaluate(choice.getTrueExpression(), bindings),
-                            () -> evaluate(choice.getFalseExpression(), bindings));
+                            evaluateOperand(binary, binary.getLeftOperand(), bindings),
+                            () -> evaluateOperand(binary, binary.getRightOperand(), bindings));
+            case ConditionalExpressionTree choice -> {
+                var match = patterns().test(choice.getCondition(), bindings);
+                yield Choices.branch(
+                        match.condition(),
+                        () -> evaluate(choice.getTrueExpression(), match.bindings()),
+                        () -> evaluate(choice.getFalseExpression(), match.bindings()));
+            }
             case SwitchExpressionTree choice ->
-                    evaluateCases(
-                            evaluate(choice.getExpression(), bindings),
-                            choice.getCases(),
-                            bindings);
-            case InstanceOfTree test when test.getPattern() != null -> throw unsupportedPattern();
-            case InstanceOfTree test ->
-                    Value.of(
-                            ModellingMethods.isInstance(
-                                    evaluate(test.getExpression(), bindings),
-                                    classOf(test.getType())));
+                    new Switches(sources, this, evaluator.statements()).evaluate(choice, bindings);
             case NewClassTree creation -> evaluateNew(creation, bindings);
             case LambdaExpressionTree lambda -> evaluateLambda(lambda, bindings);
             case MemberReferenceTree reference -> evaluateReference(reference, bindings);
@@ -118,12 +130,22 @@ final class Expressions {
         return tree.getKind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private static UnsupportedConstructException unsupportedPattern() {
-        return new UnsupportedConstructException(
-                "a pattern", "Use instanceof without a variable, and a cast.");
+    /// Only a comparison of two references accepts null.
+    private Value evaluateOperand(BinaryTree operation, ExpressionTree operand, Bindings bindings) {
+        boolean comparesReferences =
+                (operation.getKind() == Tree.Kind.EQUAL_TO
+                                || operation.getKind() == Tree.Kind.NOT_EQUAL_TO)
+                        && !sources.typeOf(operation.getLeftOperand()).getKind().isPrimitive()
+                        && !sources.typeOf(operation.getRightOperand()).getKind().isPrimitive();
+        if (!comparesReferences) {
+            return evaluate(operand, bindings);
+        }
+        return operand.getKind() == Tree.Kind.NULL_LITERAL
+                ? Marker.NULL
+                : evaluateNullable(operand, bindings);
     }
 
-    private Class<?> classOf(Tree typeTree) {
+    Class<?> classOf(Tree typeTree) {
         if (!(sources.typeOf(typeTree) instanceof DeclaredType declaredType)) {
             throw new UnsupportedConstructException(
                     "a cast or a type test with the type " + typeTree);
@@ -288,7 +310,10 @@ final class Expressions {
     private Value function(Tree declaration, Function<List<Value>, Value> body) {
         return new Lambda(arguments ->
                 sources.locatedAt(
-                        declaration, () -> Failures.possiblySkipped(() -> body.apply(arguments))));
+                        declaration,
+                        () ->
+                                Failures.possiblySkipped(
+                                        () -> Nulls.requireNonNull(body.apply(arguments)))));
     }
 
     private Value evaluateCall(MethodInvocationTree call, Bindings bindings) {
@@ -309,7 +334,24 @@ final class Expressions {
                 && method.getEnclosingElement().toString().equals(Copyable.class.getName())) {
             return evaluateWith(receiver, call, bindings);
         }
-        return evaluator.invoke(method, receiver, evaluateAll(call.getArguments(), bindings));
+        var arguments = new ArrayList<Value>();
+        for (var argument : call.getArguments()) {
+            arguments.add(
+                    acceptsNull(method, arguments.size())
+                            ? evaluateNullable(argument, bindings)
+                            : evaluate(argument, bindings));
+        }
+        return evaluator.invoke(method, receiver, arguments);
+    }
+
+    private boolean acceptsNull(ExecutableElement method, int parameterIndex) {
+        var qualifiedName = method.getEnclosingElement() + "." + method.getSimpleName();
+        return NULL_TESTS.contains(qualifiedName)
+                || qualifiedName.equals("java.util.Objects.requireNonNullElse")
+                        && parameterIndex == 0
+                || method.getSimpleName().contentEquals("equals")
+                        && method.getParameters().size() == 1
+                        && sources.declarationOf(method) == null;
     }
 
     private Value evaluateWith(Value receiver, MethodInvocationTree call, Bindings bindings) {
@@ -329,44 +371,5 @@ final class Expressions {
         return evaluator.libraryCall(
                 (ExecutableElement) sources.elementOf(call),
                 evaluateAll(call.getArguments(), bindings));
-    }
-
-    /// A switch expression is exhaustive, so its last case needs no test.
-    private Value evaluateCases(Value selector, List<? extends CaseTree> cases, Bindings bindings) {
-        var firstCase = cases.getFirst();
-        if (firstCase.getLabels().stream().anyMatch(PatternCaseLabelTree.class::isInstance)) {
-            throw unsupportedPattern();
-        }
-        boolean isDefault =
-                !firstCase.getLabels().stream().allMatch(ConstantCaseLabelTree.class::isInstance);
-        if (isDefault && cases.size() > 1) {
-            throw new UnsupportedConstructException(
-                    "a default case that is not the last", "Move it to the end.");
-        }
-        Supplier<Value> caseResult =
-                switch (firstCase.getBody()) {
-                    case ExpressionTree body -> () -> evaluate(body, bindings);
-                    case ThrowTree body ->
-                            () ->
-                                    evaluator
-                                            .statements()
-                                            .execute(body, bindings, _ -> Marker.UNDEFINED);
-                    case null, default ->
-                            throw new UnsupportedConstructException(
-                                    "a case with statements",
-                                    "Move them to a method, and write case … -> method(…).");
-                };
-        if (cases.size() == 1) {
-            return caseResult.get();
-        }
-        var matches =
-                Terms.or(
-                        firstCase.getExpressions().stream()
-                                .map(label -> Equality.of(selector, evaluate(label, bindings)))
-                                .toList());
-        return Choices.branch(
-                matches,
-                caseResult,
-                () -> evaluateCases(selector, cases.subList(1, cases.size()), bindings));
     }
 }

@@ -66,6 +66,9 @@ final class JavaTypes {
                     if (alternative instanceof Value.Scalar scalar && scalar.isInteger()) {
                         return new Value.Scalar(scalar.term(), boxedClass);
                     }
+                    if (alternative == Value.Marker.NULL) {
+                        return alternative;
+                    }
                     throw alternative.unsupportedUse();
                 });
     }

@@ -16,9 +16,18 @@ import javax.lang.model.element.Element;
 
 /// Decides when the objects in local variables can be treated as values.
 record LocalVariables(SourceIndex sources) {
-    private static final Set<String> MUTATING_METHODS = Set.of("add", "addAll", "remove", "set");
+    private static final Set<String> MUTATING_METHODS =
+            Set.of("add", "addAll", "remove", "set", "put", "putAll", "putIfAbsent", "merge");
     private static final Set<String> READING_METHODS =
-            Set.of("size", "contains", "containsAll", "get", "isEmpty");
+            Set.of(
+                    "size",
+                    "contains",
+                    "containsAll",
+                    "get",
+                    "isEmpty",
+                    "containsKey",
+                    "containsValue",
+                    "getOrDefault");
 
     static boolean isMutatingMethod(String methodName) {
         return MUTATING_METHODS.contains(methodName);
@@ -42,11 +51,32 @@ record LocalVariables(SourceIndex sources) {
                 use.getParentPath().getLeaf() instanceof MemberSelectTree select
                         && (MUTATING_METHODS.contains(select.getIdentifier().toString())
                                 || READING_METHODS.contains(select.getIdentifier().toString()));
-        if (isOnlyReceiver
-                && repeatedScopes.stream().noneMatch(LambdaExpressionTree.class::isInstance)) {
+        if (isOnlyReceiver && !isCaptured(use, repeatedScopes)) {
             return Long.MAX_VALUE;
         }
         return sources.startOf(repeatedScopes.isEmpty() ? use.getLeaf() : repeatedScopes.getLast());
+    }
+
+    /// Returns true if one of the scopes around a use is a lambda that is not the body of a loop.
+    private boolean isCaptured(TreePath use, List<Tree> scopes) {
+        for (var path = use; path != null; path = path.getParentPath()) {
+            if (path.getLeaf() instanceof LambdaExpressionTree lambda
+                    && scopes.contains(lambda)
+                    && !isForEachCall(path.getParentPath().getLeaf())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Returns true for a call of a library's `forEach` with a lambda, which is treated as a loop.
+    boolean isForEachCall(Tree tree) {
+        return tree instanceof MethodInvocationTree call
+                && call.getMethodSelect() instanceof MemberSelectTree select
+                && select.getIdentifier().contentEquals("forEach")
+                && sources.declarationOf(sources.elementOf(call)) == null
+                && call.getArguments().size() == 1
+                && call.getArguments().getFirst() instanceof LambdaExpressionTree;
     }
 
     /// Returns true if a variable's stream is used at most once, as Java requires.

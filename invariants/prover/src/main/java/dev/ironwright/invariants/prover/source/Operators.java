@@ -7,8 +7,10 @@ import com.sun.source.tree.UnaryTree;
 import dev.ironwright.invariants.prover.library.NumberMethods;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Nulls;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 
@@ -62,6 +64,21 @@ record Operators(SourceIndex sources) {
 
     /// In a model, `==` on references means `equals`, except for the objects in static fields.
     private Term areEqual(BinaryTree expression, Value left, Value right) {
+        var isLeftNull = Nulls.isNull(left);
+        var isRightNull = Nulls.isNull(right);
+        return Choices.branch(
+                        Terms.or(isLeftNull, isRightNull),
+                        () -> Value.of(Terms.and(isLeftNull, isRightNull)),
+                        () ->
+                                Value.of(
+                                        areNonNullValuesEqual(
+                                                expression,
+                                                Nulls.withoutNull(left),
+                                                Nulls.withoutNull(right))))
+                .condition();
+    }
+
+    private Term areNonNullValuesEqual(BinaryTree expression, Value left, Value right) {
         var leftType = sources.typeOf(expression.getLeftOperand());
         var rightType = sources.typeOf(expression.getRightOperand());
         if (JavaTypes.isInteger(leftType) && JavaTypes.isInteger(rightType)) {

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.prover.source;
 
+import com.google.common.collect.Iterables;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.IdentifierTree;
@@ -9,6 +10,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
 
 import dev.ironwright.invariants.prover.library.Library;
@@ -138,6 +140,44 @@ public final class SourceIndex {
 
     List<TreePath> usesOf(Element variable) {
         return usesByVariable.getOrDefault(variable, List.of());
+    }
+
+    List<TreePath> usesIn(Tree scope, Element variable) {
+        return usesOf(variable).stream().filter(use -> Iterables.contains(use, scope)).toList();
+    }
+
+    boolean isDeclaredIn(Tree scope, Element variable) {
+        return declarationOf(variable) instanceof VariableTree declaration
+                && Iterables.contains(pathOf(declaration), scope);
+    }
+
+    /// Returns the loop or the switch that a `yield`, or a jump without a label, leaves.
+    Tree jumpTargetOf(Tree jump) {
+        return Iterables.find(
+                pathOf(jump),
+                enclosingTree ->
+                        switch (enclosingTree.getKind()) {
+                            case FOR_LOOP, ENHANCED_FOR_LOOP, WHILE_LOOP, DO_WHILE_LOOP ->
+                                    jump.getKind() != Tree.Kind.YIELD;
+                            case SWITCH, LABELED_STATEMENT -> jump.getKind() == Tree.Kind.BREAK;
+                            case SWITCH_EXPRESSION -> jump.getKind() == Tree.Kind.YIELD;
+                            default -> false;
+                        });
+    }
+
+    /// Returns a tree and all trees in it, in source order.
+    static List<Tree> subtreesOf(Tree root) {
+        var subtrees = new ArrayList<Tree>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+                if (tree != null) {
+                    subtrees.add(tree);
+                }
+                return super.scan(tree, unused);
+            }
+        }.scan(root, null);
+        return subtrees;
     }
 
     long startOf(Tree tree) {

@@ -3,28 +3,29 @@ package dev.ironwright.invariants.prover.source;
 import com.sun.source.tree.AssertTree;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.BreakTree;
+import com.sun.source.tree.ContinueTree;
 import com.sun.source.tree.EmptyStatementTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.ForLoopTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.StatementTree;
+import com.sun.source.tree.SwitchTree;
 import com.sun.source.tree.ThrowTree;
-import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.TreeScanner;
+import com.sun.source.tree.YieldTree;
 
 import dev.ironwright.invariants.prover.library.Library;
-import dev.ironwright.invariants.prover.library.LibraryCall;
-import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
-import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.Nulls;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Marker;
@@ -32,24 +33,28 @@ import dev.ironwright.invariants.prover.value.Value.Marker;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.LongStream;
 
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.type.TypeKind;
 
 /// Executes statements in continuation-passing style: the rest of the method is evaluated once
 /// for each path, and the results are merged.
 final class Statements {
-    private static final int MAX_UNROLLED_ITERATIONS = 32;
 
     private final SourceIndex sources;
     private final Expressions expressions;
+    private final Loops loops;
+    private final LoopHeaders loopHeaders;
+    private final Updates updates;
 
     Statements(SourceIndex sources, Expressions expressions) {
         this.sources = sources;
         this.expressions = expressions;
+        loops = new Loops(sources, this);
+        loopHeaders = new LoopHeaders(sources, expressions);
+        updates = new Updates(sources);
     }
 
     /// Returns the result of the enclosing method.
@@ -72,22 +77,43 @@ final class Statements {
             case EmptyStatementTree _ -> continuation.apply(bindings);
             case VariableTree variable ->
                     continuation.apply(
-                            bindings.with(
-                                    sources.elementOf(variable),
-                                    variable.getInitializer() == null
-                                            ? Marker.UNDEFINED
-                                            : expressions.evaluate(
-                                                    variable.getInitializer(), bindings)));
+                            variable.getInitializer() == null
+                                    ? bindings.with(sources.elementOf(variable), Marker.UNDEFINED)
+                                    : assign(
+                                            sources.elementOf(variable),
+                                            variable.getInitializer(),
+                                            bindings));
             case ReturnTree exit when exit.getExpression() != null ->
                     expressions.evaluate(exit.getExpression(), bindings);
-            case IfTree choice ->
-                    Choices.branch(
-                            expressions.evaluate(choice.getCondition(), bindings).condition(),
-                            () -> execute(choice.getThenStatement(), bindings, continuation),
-                            () -> execute(choice.getElseStatement(), bindings, continuation));
+            case IfTree choice -> {
+                var match = expressions.patterns().test(choice.getCondition(), bindings);
+                yield Choices.branch(
+                        match.condition(),
+                        () -> execute(choice.getThenStatement(), match.bindings(), continuation),
+                        () -> execute(choice.getElseStatement(), match.bindings(), continuation));
+            }
             case ExpressionStatementTree effect ->
-                    continuation.apply(applyEffect(effect.getExpression(), bindings));
-            case EnhancedForLoopTree loop -> executeLoop(loop, bindings, continuation);
+                    executeEffect(effect.getExpression(), bindings, continuation);
+            case EnhancedForLoopTree loop ->
+                    loops.execute(loopHeaders.of(loop, bindings), bindings, continuation);
+            case ForLoopTree loop ->
+                    executeAll(
+                            loop.getInitializer(),
+                            bindings,
+                            loopBindings ->
+                                    loops.execute(
+                                            loopHeaders.of(loop, loopBindings),
+                                            loopBindings,
+                                            continuation));
+            case SwitchTree choice ->
+                    new Switches(sources, expressions, this)
+                            .execute(choice, bindings, continuation);
+            // A jump has no label here, because a labeled statement is rejected.
+            case BreakTree _, ContinueTree _ -> jump(statement, bindings);
+            case YieldTree exit -> {
+                jump(exit, bindings);
+                yield expressions.evaluate(exit.getValue(), bindings);
+            }
             case ThrowTree _ -> {
                 Failures.failByThrowStatement();
                 yield Marker.UNDEFINED;
@@ -106,16 +132,12 @@ final class Statements {
 
     private static UnsupportedConstructException unsupported(StatementTree statement) {
         return switch (statement.getKind()) {
-            case FOR_LOOP ->
+            case LABELED_STATEMENT ->
                     new UnsupportedConstructException(
-                            "a counted loop",
-                            "Use IntStream.range with anyMatch, allMatch, filter or map.");
+                            "a label", "Move the statement to a method, and leave it with return.");
             case WHILE_LOOP, DO_WHILE_LOOP ->
                     new UnsupportedConstructException(
                             "a while loop", "Use a stream, or do one iteration in each step.");
-            case SWITCH ->
-                    new UnsupportedConstructException(
-                            "a switch statement", "Use a switch expression or if statements.");
             case RETURN -> new UnsupportedConstructException("a return statement without a value");
             default ->
                     new UnsupportedConstructException(
@@ -123,7 +145,11 @@ final class Statements {
         };
     }
 
-    private Value executeAll(
+    private Value jump(StatementTree statement, Bindings bindings) {
+        return bindings.jump(sources.jumpTargetOf(statement), statement.getKind());
+    }
+
+    Value executeAll(
             List<? extends StatementTree> statements,
             Bindings bindings,
             Function<Bindings, Value> continuation) {
@@ -139,122 +165,83 @@ final class Statements {
                                         continuation));
     }
 
-    private Value executeLoop(
-            EnhancedForLoopTree loop, Bindings bindings, Function<Bindings, Value> continuation) {
-        var iterable = expressions.evaluate(loop.getExpression(), bindings);
-        var elements =
-                LibraryCall.isArray(iterable)
-                        ? iterable.payloadAs(LibraryCall.Array.class).elements()
-                        : iterable.elements();
-        if (elements.isOrdered()
-                && elements.size().isNumber()
-                && elements.size().value() <= MAX_UNROLLED_ITERATIONS) {
-            var values =
-                    LongStream.range(0, elements.size().value())
-                            .mapToObj(index -> elements.elementAt(Term.number(index)))
-                            .toList();
-            return unroll(loop, values, bindings, continuation);
+    /// Executes an expression that is a statement.
+    Value executeEffect(
+            ExpressionTree expression, Bindings bindings, Function<Bindings, Value> continuation) {
+        return expression instanceof MethodInvocationTree call
+                        && new LocalVariables(sources).isForEachCall(call)
+                ? loops.execute(loopHeaders.of(call, bindings), bindings, continuation)
+                : continuation.apply(applyEffect(expression, bindings));
+    }
+
+    /// Only a local variable may hold null. It may also take the old value of a changed key.
+    private Bindings assign(Element variable, ExpressionTree newValue, Bindings bindings) {
+        boolean acceptsNull =
+                variable.getKind() == ElementKind.LOCAL_VARIABLE
+                        && !variable.asType().getKind().isPrimitive();
+        if (newValue instanceof MethodInvocationTree call && updates.isMutatingCall(call)) {
+            var receiver = ((MemberSelectTree) call.getMethodSelect()).getExpression();
+            var nextBindings = mutateCollection(call, receiver, bindings);
+            var result =
+                    Library.resultOfMutation(
+                            expressions.evaluate(receiver, bindings),
+                            expressions.libraryCall(call, bindings));
+            return nextBindings.with(variable, acceptsNull ? result : Nulls.requireNonNull(result));
         }
-        return search(loop, elements, bindings, continuation);
+        return bindings.with(
+                variable,
+                acceptsNull
+                        ? expressions.evaluateNullable(newValue, bindings)
+                        : expressions.evaluate(newValue, bindings));
     }
 
-    private Value unroll(
-            EnhancedForLoopTree loop,
-            List<Value> remainingValues,
-            Bindings bindings,
-            Function<Bindings, Value> continuation) {
-        if (remainingValues.isEmpty()) {
-            return continuation.apply(bindings);
+    /// Executes `++`, `--` or a compound assignment.
+    private Bindings applyUpdate(Updates.Update update, Bindings bindings) {
+        var type = update.variable().asType();
+        var oldValue = Nulls.requireNonNull(bindings.find(update.variable()).orElseThrow());
+        var operand =
+                update.operand()
+                        .map(tree -> expressions.evaluate(tree, bindings))
+                        .orElseGet(() -> Value.constant(1));
+        boolean isBoolean = type.getKind() == TypeKind.BOOLEAN;
+        boolean isArithmetic =
+                update.operation() == Updates.Operation.ADD
+                        || update.operation() == Updates.Operation.SUBTRACT;
+        if (isArithmetic ? !JavaTypes.isInteger(type) : !isBoolean) {
+            throw unsupportedUpdate();
         }
-        return execute(
-                loop.getStatement(),
-                bindings.with(sources.elementOf(loop.getVariable()), remainingValues.getFirst()),
-                nextBindings ->
-                        unroll(
-                                loop,
-                                remainingValues.subList(1, remainingValues.size()),
-                                nextBindings,
-                                continuation));
+        var newValue =
+                switch (update.operation()) {
+                    case ADD -> Terms.plus(oldValue.term(), operand.term());
+                    case SUBTRACT -> Terms.minus(oldValue.term(), operand.term());
+                    case AND -> Terms.and(oldValue.condition(), operand.condition());
+                    case OR -> Terms.or(oldValue.condition(), operand.condition());
+                    case INSERT, PUT, OTHER -> throw unsupportedUpdate();
+                };
+        return bindings.with(update.variable(), JavaTypes.convert(Value.of(newValue), type));
     }
 
-    /// Executes a loop of unknown length, each of whose iterations returns or has no effect.
-    private Value search(
-            EnhancedForLoopTree loop,
-            SymbolicCollection elements,
-            Bindings bindings,
-            Function<Bindings, Value> continuation) {
-        var loopVariable = sources.elementOf(loop.getVariable());
-        // An enclosing loop that was unrolled may have left values in this loop's own variables.
-        var outerBindings = bindings.without(variable -> isDeclaredIn(loop, variable));
-        boolean mayReturn = containsReturn(loop);
-        var returnedValues =
-                elements.flatMap(element -> {
-                    Supplier<Value> iteration =
-                            () ->
-                                    execute(
-                                            loop.getStatement(),
-                                            outerBindings.with(loopVariable, element),
-                                            finalBindings -> {
-                                                if (!outerBindings.areUnchangedIn(finalBindings)) {
-                                                    throw new UnsupportedConstructException(
-                                                            "a loop of unknown length that changes"
-                                                                    + " a variable",
-                                                            "Use a stream, or filter and map from"
-                                                                    + " Values.");
-                                                }
-                                                return Marker.NEXT_ITERATION;
-                                            });
-                    return Choices.alternativesOf(
-                                    mayReturn
-                                            ? Failures.possiblySkipped(iteration)
-                                            : iteration.get())
-                            .filter(result -> Terms.truth(result != Marker.NEXT_ITERATION));
-                });
-        return Choices.branch(
-                returnedValues.isEmpty(),
-                () -> continuation.apply(bindings),
-                () -> Choices.anyElementOf(returnedValues));
-    }
-
-    private boolean isDeclaredIn(Tree scope, Element variable) {
-        return sources.declarationOf(variable) instanceof VariableTree declaration
-                && sources.startOf(scope) < sources.startOf(declaration)
-                && sources.startOf(declaration) < sources.endOf(scope);
-    }
-
-    private static boolean containsReturn(Tree tree) {
-        var hasReturn = new AtomicBoolean();
-        new TreeScanner<@Nullable Void, @Nullable Void>() {
-            @Override
-            public @Nullable Void visitReturn(ReturnTree statement, @Nullable Void unused) {
-                hasReturn.set(true);
-                return null;
-            }
-        }.scan(tree, null);
-        return hasReturn.get();
+    private static UnsupportedConstructException unsupportedUpdate() {
+        return new UnsupportedConstructException(
+                "this kind of update", "Assign a local variable with =.");
     }
 
     /// Executes an expression statement, and returns the variables afterwards.
     private Bindings applyEffect(ExpressionTree expression, Bindings bindings) {
-        if (expression instanceof AssignmentTree assignment
-                && assignment.getVariable() instanceof IdentifierTree target
-                && bindings.find(sources.elementOf(target)).isPresent()) {
-            return bindings.with(
-                    sources.elementOf(target),
-                    expressions.evaluate(assignment.getExpression(), bindings));
-        }
         if (!(expression instanceof MethodInvocationTree call)) {
-            throw new UnsupportedConstructException(
-                    "an update other than = on a local variable",
-                    "Write x = x + 1 instead of x++ or x += 1.");
+            var update =
+                    updates.of(expression)
+                            .filter(candidate -> bindings.find(candidate.variable()).isPresent())
+                            .orElseThrow(Statements::unsupportedUpdate);
+            return expression instanceof AssignmentTree assignment
+                    ? assign(update.variable(), assignment.getExpression(), bindings)
+                    : applyUpdate(update, bindings);
         }
         if (call.toString().equals("super()")) {
             return bindings;
         }
-        boolean isLibraryMethod = sources.declarationOf(sources.elementOf(call)) == null;
-        if (isLibraryMethod
-                && call.getMethodSelect() instanceof MemberSelectTree select
-                && LocalVariables.isMutatingMethod(select.getIdentifier().toString())) {
+        if (updates.isMutatingCall(call)
+                && call.getMethodSelect() instanceof MemberSelectTree select) {
             return mutateCollection(call, select.getExpression(), bindings);
         }
         // Every method that can be evaluated is pure, so the call matters only if it throws.
@@ -271,7 +258,7 @@ final class Statements {
                 || !new LocalVariables(sources).isUnaliasedDuring(variable.orElseThrow(), call)) {
             throw new UnsupportedConstructException(
                     "a change to a collection that may have an alias",
-                    "Use plus, minus, append or replace from Values.");
+                    "Use plus, minus, append, replace or put from Values.");
         }
         return bindings.with(
                 variable.orElseThrow(),

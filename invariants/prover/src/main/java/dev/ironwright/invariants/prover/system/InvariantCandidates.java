@@ -1,12 +1,16 @@
 package dev.ironwright.invariants.prover.system;
 
+import dev.ironwright.invariants.prover.library.ModellingMethods;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.SealedTypes;
 import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.UnknownValues;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
@@ -139,6 +143,30 @@ public final class InvariantCandidates {
                     StatePaths.element(path),
                     domainNames,
                     state -> values.apply(state).flatMap(InvariantCandidates::contentOf));
+        } else if (valueClass == Map.class) {
+            addForValues(
+                    StatePaths.elementTypeOf(type),
+                    StatePaths.element(StatePaths.keys(path)),
+                    domainNames,
+                    state -> values.apply(state).flatMap(map -> SymbolicMap.of(map).keys()));
+            addForValues(
+                    StatePaths.valueTypeOf(type),
+                    StatePaths.values(path),
+                    domainNames,
+                    state -> values.apply(state).flatMap(map -> SymbolicMap.of(map).values()));
+            addForConstantKeys(path, values);
+        } else if (SealedTypes.isSealedInterface(valueClass)) {
+            for (var variant : SealedTypes.variantsOf(valueClass)) {
+                addForValues(
+                        variant,
+                        StatePaths.variant(path, variant),
+                        List.of(),
+                        state ->
+                                values.apply(state)
+                                        .flatMap(Choices::alternativesOf)
+                                        .filter(value ->
+                                                ModellingMethods.isInstance(value, variant)));
+            }
         } else if (valueClass == HostId.class) {
             addForHostIds(path, values);
         } else if (valueClass.isEnum()) {
@@ -169,6 +197,23 @@ public final class InvariantCandidates {
                         parameter.domainNames(),
                         fieldOf(values, i));
             }
+        }
+    }
+
+    /// Guesses that no key is ever added or removed, which shows that `get` is not null.
+    private void addForConstantKeys(String path, Function<SymbolicState, SymbolicCollection> maps) {
+        Function<SymbolicState, SymbolicCollection> keySets =
+                state -> maps.apply(state).map(map -> SymbolicMap.of(map).keys());
+        Function<SymbolicCollection.Condition, Term> anyInitialKey =
+                condition ->
+                        system.anyInitialState(state ->
+                                keySets.apply(state).flatMap(Value::elements).anyMatch(condition));
+        var initialKeys = SymbolicCollection.setOf(anyInitialKey::apply);
+        if (!Failures.ignored(initialKeys::isEmpty).isTrue()) {
+            add(
+                    path,
+                    "has its initial keys",
+                    state -> keySets.apply(state).allMatch(keys -> Equality.of(keys, initialKeys)));
         }
     }
 

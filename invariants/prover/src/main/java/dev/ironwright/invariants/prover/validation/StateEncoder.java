@@ -2,6 +2,7 @@ package dev.ironwright.invariants.prover.validation;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.value.SealedTypes;
 import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.protocols.HostId;
@@ -23,10 +24,10 @@ import java.util.function.BiConsumer;
 /// state.
 record StateEncoder(Interpretation interpretation) {
 
-    /// Receives a collection that is part of a value.
+    /// Receives a collection, a map or a value of a sealed type that is part of a value.
     @FunctionalInterface
     private interface CollectionVisitor {
-        void visit(Type elementType, String path, Collection<?> collection);
+        void visit(Type type, String path, @Nullable Object collection);
     }
 
     void encodeBounds(Class<?> boundsClass, Map<String, Object> boundValues) {
@@ -77,23 +78,52 @@ record StateEncoder(Interpretation interpretation) {
                 rootPath,
                 value,
                 (path, scalar) -> interpretation.tableOf(path).put(indices, scalar),
-                (elementType, path, collection) -> {
-                    long position = 0;
-                    for (var element : collection) {
-                        if (collection instanceof Set) {
+                (collectionType, path, collection) ->
+                        encodeCollection(collectionType, path, indices, collection));
+    }
+
+    private void encodeCollection(
+            Type type, String path, List<Long> indices, @Nullable Object value) {
+        var elementType = StatePaths.elementTypeOf(type);
+        switch (value) {
+            case null -> {}
+            case Map<?, ?> map ->
+                    map.forEach((key, mappedValue) -> {
+                        var keyIndices = Values.concat(indices, rowOf(elementType, key));
+                        interpretation.tableOf(StatePaths.keys(path)).put(keyIndices, 1L);
+                        encode(
+                                StatePaths.valueTypeOf(type),
+                                StatePaths.values(path),
+                                keyIndices,
+                                mappedValue);
+                    });
+            case Set<?> set ->
+                    set.forEach(element ->
                             interpretation
                                     .tableOf(path)
-                                    .put(Values.concat(indices, rowOf(elementType, element)), 1L);
-                        } else {
-                            encode(
-                                    elementType,
-                                    StatePaths.element(path),
-                                    Values.append(indices, position++),
-                                    element);
-                        }
-                    }
-                    interpretation.tableOf(StatePaths.length(path)).put(indices, position);
-                });
+                                    .put(Values.concat(indices, rowOf(elementType, element)), 1L));
+            case Collection<?> list -> {
+                long position = 0;
+                for (var element : list) {
+                    encode(
+                            elementType,
+                            StatePaths.element(path),
+                            Values.append(indices, position++),
+                            element);
+                }
+                interpretation.tableOf(StatePaths.length(path)).put(indices, position);
+            }
+            default -> {
+                var variant =
+                        value instanceof Enum<?> constant
+                                ? constant.getDeclaringClass()
+                                : value.getClass();
+                long variantIndex =
+                        SealedTypes.variantsOf(StatePaths.rawClassOf(type)).indexOf(variant);
+                interpretation.tableOf(StatePaths.variantIndex(path)).put(indices, variantIndex);
+                encode(variant, StatePaths.variant(path, variant), indices, value);
+            }
+        }
     }
 
     private static List<Long> rowOf(Type type, Object value) {
@@ -127,11 +157,10 @@ record StateEncoder(Interpretation interpretation) {
                     content,
                     scalarVisitor,
                     collectionVisitor);
-        } else if (Collection.class.isAssignableFrom(valueClass)) {
-            collectionVisitor.visit(
-                    StatePaths.elementTypeOf(type),
-                    path,
-                    value == null ? List.of() : (Collection<?>) value);
+        } else if (Collection.class.isAssignableFrom(valueClass)
+                || valueClass == Map.class
+                || SealedTypes.isSealedInterface(valueClass)) {
+            collectionVisitor.visit(type, path, value);
         } else if (valueClass.isRecord()) {
             for (var component : Records.components(valueClass)) {
                 var fieldValue = value == null ? null : Records.get(component, value);

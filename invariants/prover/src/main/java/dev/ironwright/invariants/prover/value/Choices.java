@@ -49,6 +49,8 @@ public final class Choices {
                     when second instanceof SymbolicCollection collection
                             && collection.isSet() == elements.isSet() ->
                     SymbolicCollection.merge(condition, elements, collection);
+            case SymbolicMap map when second instanceof SymbolicMap secondMap ->
+                    SymbolicMap.merge(condition, map, secondMap);
             // Moves stay apart, which gives the solver one simple case for each.
             case Composite(var type, var fields)
                     when second instanceof Composite composite
@@ -104,6 +106,9 @@ public final class Choices {
         candidates.forEachSymbolicElement(distinctCandidates::add);
         if (distinctCandidates.isEmpty()) {
             return Marker.UNDEFINED;
+        }
+        if (distinctCandidates.contains(Marker.NULL)) {
+            throw new AnyOf(candidates).unsupportedUse();
         }
         var firstCandidate = distinctCandidates.iterator().next();
         boolean isConstant =

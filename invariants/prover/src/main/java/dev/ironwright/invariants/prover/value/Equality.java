@@ -9,6 +9,7 @@ import dev.ironwright.invariants.prover.value.Value.OptionalValue;
 import dev.ironwright.invariants.prover.value.Value.Scalar;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,7 +29,12 @@ public final class Equality {
         if (second instanceof Choice choice) {
             return ofChoice(choice, first);
         }
+        if (first == Marker.NULL || second == Marker.NULL) {
+            return Terms.truth(first == second);
+        }
         return switch (first) {
+            case SymbolicMap map when second instanceof SymbolicMap secondMap ->
+                    map.isEqualTo(secondMap);
             case Scalar scalar when second instanceof Scalar secondScalar ->
                     ofScalars(scalar, secondScalar);
             case OptionalValue(var isPresent, var content)
@@ -39,7 +45,8 @@ public final class Equality {
             case SymbolicCollection elements when second instanceof SymbolicCollection collection ->
                     elements.isEqualTo(collection);
             case Composite(var type, var fields)
-                    when type.isRecord() && second instanceof Composite composite ->
+                    when (type.isRecord() || type == Map.Entry.class)
+                            && second instanceof Composite composite ->
                     type != composite.type()
                             ? Terms.FALSE
                             : Terms.and(

@@ -26,6 +26,7 @@ public final class Failures {
     private Term failure = Terms.FALSE;
     private Term pathCondition = Terms.TRUE;
     private Mode mode = Mode.POSSIBLE;
+    private boolean isInSetup;
 
     Failures() {}
 
@@ -65,7 +66,21 @@ public final class Failures {
 
     /// Like [#attempt], but under-approximates the condition, so that its negation can be assumed.
     public static <T> Attempt<T> attemptWithCertainFailures(Supplier<T> evaluation) {
-        return inMode(Mode.CERTAIN, () -> attempt(evaluation));
+        var failures = Translation.failures();
+        boolean wasInSetup = failures.isInSetup;
+        failures.isInSetup = true;
+        try {
+            return inMode(Mode.CERTAIN, () -> attempt(evaluation));
+        } finally {
+            failures.isInSetup = wasInSetup;
+        }
+    }
+
+    /// Returns true if the condition may hold within [#attemptWithCertainFailures], where no
+    /// obligation would exclude it.
+    static boolean wouldIgnoreInSetup(Term condition) {
+        var failures = Translation.failures();
+        return failures.isInSetup && !Terms.and(failures.pathCondition, condition).isFalse();
     }
 
     /// Evaluates code that Java may skip although its path condition holds, such as a lambda.

@@ -39,6 +39,23 @@ public final class StatePaths {
         return listPath + ".length";
     }
 
+    public static String keys(String mapPath) {
+        return mapPath + ".keys";
+    }
+
+    public static String values(String mapPath) {
+        return mapPath + ".values";
+    }
+
+    /// Returns the path of the number that identifies the class of a sealed type's value.
+    public static String variantIndex(String sealedPath) {
+        return sealedPath + ".class";
+    }
+
+    public static String variant(String sealedPath, Class<?> variantClass) {
+        return field(sealedPath, variantClass.getSimpleName());
+    }
+
     /// Returns the class of a type, or `Object` for a type variable or a wildcard.
     public static Class<?> rawClassOf(Type type) {
         return switch (type) {
@@ -48,7 +65,14 @@ public final class StatePaths {
         };
     }
 
-    /// Returns the element type of a collection or an optional.
+    /// Returns the value type of a map.
+    public static Type valueTypeOf(Type mapType) {
+        return mapType instanceof ParameterizedType parameterizedType
+                ? parameterizedType.getActualTypeArguments()[1]
+                : Object.class;
+    }
+
+    /// Returns the element type of a collection or an optional, or the key type of a map.
     public static Type elementTypeOf(Type containerType) {
         return containerType instanceof ParameterizedType parameterizedType
                 ? parameterizedType.getActualTypeArguments()[0]

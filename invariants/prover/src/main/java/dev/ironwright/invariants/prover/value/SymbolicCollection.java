@@ -252,6 +252,11 @@ public final class SymbolicCollection implements Value {
         return new SymbolicCollection(false, matchQuery, countQuery, elementAtIndex);
     }
 
+    /// Returns the set of the elements, which must be distinct.
+    SymbolicCollection asDistinctSet() {
+        return new SymbolicCollection(true, matchQuery, countQuery, null);
+    }
+
     /// Returns the set of the elements. For a list, its size is that of the list exactly if no two
     /// positions have equal elements, which the axioms alone do not imply.
     public SymbolicCollection toSet() {

@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 /// Represents arbitrary values of a type by uninterpreted functions, named by [StatePaths].
 ///
 /// A scalar is a function of the host index and the enclosing list positions. A set is a relation
-/// with one more column for each scalar of its elements.
+/// with one more column for each scalar of its elements. A map is its set of keys, and values
+/// that are functions of a key's scalars. A sealed type has a value for each of its variants.
 public final class UnknownValues {
     private static final Set<Class<?>> SCALAR_CLASSES =
             Set.of(Boolean.class, Integer.class, Long.class, String.class);
@@ -39,7 +40,7 @@ public final class UnknownValues {
         Term at(String path, boolean isBoolean);
     }
 
-    /// Provides the collection at a path.
+    /// Provides the collection, the map or the value of a sealed type at a path.
     @FunctionalInterface
     private interface CollectionSource {
         Value at(String path, Type collectionType);
@@ -73,18 +74,44 @@ public final class UnknownValues {
                         readCollection(collectionType, collectionPath, indices));
     }
 
+    private Value readVariants(Class<?> sealedInterface, String path, List<Term> indices) {
+        var variantIndex = Term.function(prefix + StatePaths.variantIndex(path), false, indices);
+        var variants =
+                Values.map(
+                        SealedTypes.variantsOf(sealedInterface),
+                        variant -> read(variant, StatePaths.variant(path, variant), indices));
+        return SymbolicCollection.of(variants).elementAt(variantIndex);
+    }
+
+    private SymbolicCollection readSet(Type elementType, String path, List<Term> indices) {
+        return rowsOf(
+                scalars ->
+                        build(
+                                elementType,
+                                StatePaths.element(path),
+                                scalars,
+                                UnknownValues::rejectCollection),
+                row -> Term.function(prefix + path, true, Values.concat(indices, row)));
+    }
+
     private Value readCollection(Type type, String path, List<Term> indices) {
+        var valueClass = StatePaths.rawClassOf(type);
+        if (SealedTypes.isSealedInterface(valueClass)) {
+            return readVariants(valueClass, path, indices);
+        }
         var elementType = StatePaths.elementTypeOf(type);
         var elementPath = StatePaths.element(path);
-        if (StatePaths.rawClassOf(type) == Set.class) {
-            return rowsOf(
-                    scalars ->
-                            build(
-                                    elementType,
-                                    elementPath,
-                                    scalars,
-                                    UnknownValues::rejectCollection),
-                    row -> Term.function(prefix + path, true, Values.concat(indices, row)));
+        if (valueClass == Set.class) {
+            return readSet(elementType, path, indices);
+        }
+        if (valueClass == Map.class) {
+            return new SymbolicMap(
+                    readSet(elementType, StatePaths.keys(path), indices),
+                    key ->
+                            read(
+                                    StatePaths.valueTypeOf(type),
+                                    StatePaths.values(path),
+                                    Values.concat(indices, Equality.tupleOf(key))));
         }
         var length = Term.function(prefix + StatePaths.length(path), false, indices);
         return SymbolicCollection.range(Terms.ZERO, length)
@@ -129,7 +156,13 @@ public final class UnknownValues {
 
     private static Value rejectCollection(String path, Type collectionType) {
         throw new UnsupportedConstructException(
-                "a collection inside a message or a set: " + readable(path));
+                (SealedTypes.isSealedInterface(StatePaths.rawClassOf(collectionType))
+                                ? "a sealed type"
+                                : "a collection")
+                        + " inside a message, a set or a key: "
+                        + readable(path),
+                "Send one message for each element, and declare one record for each kind of"
+                        + " message.");
     }
 
     /// Returns a path without the decoration that keeps function names apart.
@@ -228,14 +261,18 @@ public final class UnknownValues {
                                             collections))
                             .toList());
         }
-        if (valueClass == Set.class || valueClass == List.class) {
+        boolean isSealedField = SealedTypes.isSealedInterface(valueClass) && path.contains(".");
+        if (valueClass == Set.class
+                || valueClass == List.class
+                || valueClass == Map.class
+                || isSealedField) {
             return collections.at(path, type);
         }
         throw new UnsupportedConstructException(
                 "the type %s of %s"
                         .formatted(StatePaths.rawClassOf(type).getSimpleName(), readable(path)),
                 "Use records without type parameters, enums, int, long, boolean, String, Optional,"
-                        + " Set and List.");
+                        + " Set, List and Map.");
     }
 
     /// Returns a record in which each empty optional has the scalars of its declared type, so

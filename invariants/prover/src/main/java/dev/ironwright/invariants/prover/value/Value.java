@@ -14,6 +14,7 @@ import java.util.function.Function;
 /// A symbolic Java value. [Choices] merges values, and [Equality] compares them.
 public sealed interface Value
         permits SymbolicCollection,
+                SymbolicMap,
                 Value.Scalar,
                 Value.Composite,
                 Value.OptionalValue,
@@ -32,7 +33,7 @@ public sealed interface Value
         }
     }
 
-    /// An instance of a record, or of a class without fields.
+    /// An instance of a record or of a class without fields, or an entry of a map.
     record Composite(Class<?> type, List<Value> fields) implements Value {}
 
     /// An optional. Its content is meaningless unless it is present.
@@ -56,6 +57,8 @@ public sealed interface Value
     enum Marker implements Value {
         /// The result of code that throws or returns nothing, and the content of an empty optional.
         UNDEFINED,
+        /// The value of an absent key; see [Nulls].
+        NULL,
         /// The outcome of a disabled action.
         SKIP,
         /// The outcome of a stuttering step.

@@ -1,0 +1,114 @@
+package dev.ironwright.invariants.prover.library;
+
+import dev.ironwright.invariants.prover.value.Choices;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.SymbolicMap;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.invariants.prover.value.Value.Composite;
+import dev.ironwright.invariants.prover.value.Value.Marker;
+
+import java.util.List;
+import java.util.Map;
+
+/// The methods of maps and their entries, in the JDK and in the modelling API's `Values`.
+final class MapMethods {
+    private MapMethods() {}
+
+    static Value construct(List<Value> arguments) {
+        return arguments.isEmpty() ? SymbolicMap.EMPTY : copyOf(arguments);
+    }
+
+    private static Value copyOf(List<Value> arguments) {
+        if (arguments.size() > 1) {
+            throw new UnsupportedConstructException(
+                    "a map with a load factor", "Omit the arguments.");
+        }
+        return SymbolicMap.of(arguments.getFirst());
+    }
+
+    static Value callStatic(LibraryCall call) {
+        if (call.name().equals("of")) {
+            return mapOfPairs(call.arguments());
+        }
+        return switch (call.qualifiedSignature()) {
+            case "Map.copyOf/1" -> copyOf(call.arguments());
+            case "Map.entry/2" -> new Composite(Map.Entry.class, call.arguments());
+            case "Values.put/3" -> firstMap(call).put(call.argument(1), call.argument(2));
+            case "Values.remove/2" -> firstMap(call).remove(call.argument(1));
+            case "Values.restrict/2" ->
+                    new SymbolicMap(
+                            firstMap(call).keys().filter(call.predicate(1)).evaluated(),
+                            firstMap(call).lookup());
+            case "Values.mapOf/2" -> {
+                call.collection(0).map(call.argument(1)::call).evaluated();
+                yield new SymbolicMap(call.collection(0).toSet(), call.argument(1)::call);
+            }
+            default -> throw unsupported(call);
+        };
+    }
+
+    private static SymbolicMap firstMap(LibraryCall call) {
+        return SymbolicMap.of(call.argument(0));
+    }
+
+    private static Value mapOfPairs(List<Value> keysAndValues) {
+        var map = SymbolicMap.EMPTY;
+        for (int i = 0; i < keysAndValues.size(); i += 2) {
+            Failures.failIf(map.keys().contains(keysAndValues.get(i)));
+            map = map.put(keysAndValues.get(i), keysAndValues.get(i + 1));
+        }
+        return map;
+    }
+
+    static Value call(SymbolicMap map, LibraryCall call) {
+        return switch (call.signature()) {
+            case "get/1" -> map.getOrDefault(call.argument(0), Marker.NULL);
+            case "getOrDefault/2" -> map.getOrDefault(call.argument(0), call.argument(1));
+            case "containsKey/1" -> Value.of(map.keys().contains(call.argument(0)));
+            case "containsValue/1" -> Value.of(map.values().contains(call.argument(0)));
+            case "keySet/0" -> map.keys();
+            case "values/0" -> map.values();
+            case "entrySet/0" -> map.entries();
+            case "size/0" -> Value.of(map.keys().size());
+            case "isEmpty/0" -> Value.of(map.keys().isEmpty());
+            default -> throw unsupported(call);
+        };
+    }
+
+    static Value callOnEntry(Composite entry, LibraryCall call) {
+        return switch (call.signature()) {
+            case "getKey/0" -> entry.field(0);
+            case "getValue/0" -> entry.field(1);
+            default -> throw unsupported(call);
+        };
+    }
+
+    static Value mutate(SymbolicMap map, LibraryCall call) {
+        return switch (call.signature()) {
+            case "put/2" -> map.put(call.argument(0), call.argument(1));
+            case "putIfAbsent/2" ->
+                    map.put(call.argument(0), map.getOrDefault(call.argument(0), call.argument(1)));
+            case "putAll/1" -> map.putAll(firstMap(call));
+            case "remove/1" -> map.remove(call.argument(0));
+            case "merge/3" ->
+                    map.put(
+                            call.argument(0),
+                            Choices.branch(
+                                    map.keys().contains(call.argument(0)),
+                                    () ->
+                                            call.argument(2)
+                                                    .call(
+                                                            map.valueAt(call.argument(0)),
+                                                            call.argument(1)),
+                                    () -> call.argument(1)));
+            default -> throw unsupported(call);
+        };
+    }
+
+    private static UnsupportedConstructException unsupported(LibraryCall call) {
+        return new UnsupportedConstructException(
+                "this use of " + call.owner() + "." + call.name(),
+                "Build the map with put, remove, restrict or mapOf from Values.");
+    }
+}

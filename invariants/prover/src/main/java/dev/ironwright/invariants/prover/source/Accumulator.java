@@ -1,0 +1,143 @@
+package dev.ironwright.invariants.prover.source;
+
+import com.sun.source.tree.IdentifierTree;
+
+import dev.ironwright.invariants.prover.logic.Operator;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.SymbolicMap;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+import javax.lang.model.element.Element;
+import javax.lang.model.type.TypeKind;
+
+/// A variable that a loop updates in one way and never reads: a count, a flag, or a collection
+/// that grows. Its final value combines the independent contributions of all iterations.
+record Accumulator(Element variable, Updates.Operation operation, Value initialValue) {
+
+    /// Returns the accumulators of a loop that cannot be left early.
+    static List<Accumulator> allOf(Loop loop, SourceIndex sources, Bindings outerBindings) {
+        var updates = new Updates(sources).allIn(loop.body());
+        var changedVariables = new Updates(sources).variablesChangedIn(loop.body());
+        var accumulators = new ArrayList<Accumulator>();
+        for (var variable : changedVariables) {
+            var ownUpdates =
+                    updates.stream().filter(update -> update.variable().equals(variable)).toList();
+            var operation = ownUpdates.getFirst().operation();
+            boolean isNeverRead =
+                    sources.usesIn(loop.body(), variable).size()
+                            == ownUpdates.stream().mapToInt(Updates.Update::useCount).sum();
+            // The last value of a key is known only if the key identifies the element.
+            boolean hasElementAsKey =
+                    !changedVariables.contains(loop.variable())
+                            && ownUpdates.stream()
+                                    .allMatch(update ->
+                                            update.operand()
+                                                    .filter(IdentifierTree.class::isInstance)
+                                                    .flatMap(sources::findElement)
+                                                    .equals(Optional.of(loop.variable())));
+            if (isNeverRead
+                    && ownUpdates.stream().allMatch(update -> update.operation() == operation)
+                    && (operation != Updates.Operation.PUT || hasElementAsKey)) {
+                outerBindings
+                        .find(variable)
+                        .map(initialValue -> new Accumulator(variable, operation, initialValue))
+                        .filter(Accumulator::isSupported)
+                        .ifPresent(accumulators::add);
+            }
+        }
+        return accumulators;
+    }
+
+    private boolean isSupported() {
+        return switch (operation) {
+            case ADD, SUBTRACT ->
+                    variable.asType().getKind().isPrimitive()
+                            && JavaTypes.isInteger(variable.asType());
+            case AND, OR -> variable.asType().getKind() == TypeKind.BOOLEAN;
+            case INSERT -> initialValue instanceof SymbolicCollection;
+            case PUT -> initialValue instanceof SymbolicMap;
+            case OTHER -> false;
+        };
+    }
+
+    /// Returns the value from which an iteration computes its contribution.
+    Value neutralValue() {
+        return switch (operation) {
+            case ADD, SUBTRACT -> JavaTypes.convert(Value.constant(0), variable.asType());
+            case AND, OR -> Value.constant(operation == Updates.Operation.AND);
+            case INSERT -> SymbolicCollection.EMPTY;
+            case PUT -> SymbolicMap.EMPTY;
+            case OTHER -> throw new IllegalStateException("not an accumulator: " + variable);
+        };
+    }
+
+    /// Returns the value after the loop.
+    ///
+    /// @param contribution gives the value after an element's iteration from the neutral value
+    Value finalValue(Loop loop, UnaryOperator<Value> contribution) {
+        var elements = loop.elements();
+        SymbolicCollection.Condition isSet = element -> contribution.apply(element).condition();
+        return switch (operation) {
+            case ADD -> Value.of(Terms.plus(initialValue.term(), count(elements, contribution, 1)));
+            case SUBTRACT ->
+                    Value.of(Terms.minus(initialValue.term(), count(elements, contribution, -1)));
+            case AND -> Value.of(Terms.and(initialValue.condition(), elements.allMatch(isSet)));
+            case OR -> Value.of(Terms.or(initialValue.condition(), elements.anyMatch(isSet)));
+            case INSERT -> collect(loop, element -> contribution.apply(element).elements());
+            case PUT -> {
+                Function<Value, SymbolicMap> entryOf =
+                        key -> SymbolicMap.of(contribution.apply(key));
+                var keys = elements.filter(key -> entryOf.apply(key).keys().contains(key)).toSet();
+                yield SymbolicMap.of(initialValue)
+                        .putAll(new SymbolicMap(keys, key -> entryOf.apply(key).valueAt(key)));
+            }
+            case OTHER -> throw new IllegalStateException("not an accumulator: " + variable);
+        };
+    }
+
+    private static Term count(
+            SymbolicCollection elements, UnaryOperator<Value> contribution, int step) {
+        return elements.count(
+                element -> isStep(contribution.apply(element).term(), Term.number(step)));
+    }
+
+    /// Returns the condition that a number, which must evidently be 0 or the step, is the step.
+    private static Term isStep(Term number, Term step) {
+        if (number.is(Operator.CONDITIONAL)) {
+            return Terms.conditional(
+                    number.argument(0),
+                    isStep(number.argument(1), step),
+                    isStep(number.argument(2), step));
+        }
+        if (!number.equals(step) && !number.equals(Terms.ZERO)) {
+            throw new UnsupportedConstructException(
+                    "a loop of unknown length that adds more than one in an iteration",
+                    "Count at most one for each element, or keep the total in the state.");
+        }
+        return Terms.truth(number.equals(step));
+    }
+
+    private Value collect(Loop loop, Function<Value, SymbolicCollection> addedElements) {
+        var initialElements = initialValue.elements();
+        if (initialElements.isSet()) {
+            return initialElements.concat(loop.elements().flatMap(addedElements)).toSet();
+        }
+        SymbolicCollection.Condition addsElement =
+                element -> isStep(addedElements.apply(element).size(), Terms.ONE);
+        boolean keepsOrder =
+                loop.elements().allMatch(addsElement).isTrue()
+                        && loop.order() != Loop.Order.DESCENDING;
+        return initialElements.concat(
+                (keepsOrder ? loop.elements() : loop.elements().filter(addsElement))
+                        .map(element -> addedElements.apply(element).elementAt(Terms.ZERO)));
+    }
+}
