@@ -11,6 +11,7 @@ import java.util.TreeMap;
 
 /// Tests the meaning of Java expressions over the unknown integers `a` and `b` and the list `xs`.
 /// Each expression becomes a lemma, so that one proof decides and validates a whole table.
+/// A line that ends with a semicolon is a method body instead of an expression.
 @Tag("integration")
 class JavaSubsetTest {
     private static final String MODEL =
@@ -28,6 +29,8 @@ class JavaSubsetTest {
                 sealed interface Figure {}
                 record Square(int side) implements Figure {}
                 record Circle(int radius) implements Figure {}
+                record Framed(Figure figure, Optional<Integer> margin) {}
+                record Doubled(int value) { public int value() { return 2 * value; } }
                 record Pair(int first, long second) implements Copyable<Pair> {}
                 record Clamped(int value) { Clamped { value = Math.max(0, value); } }
                 record Loose(int value) {
@@ -82,11 +85,12 @@ class JavaSubsetTest {
                                     + i
                                     + "(Bounds bounds) implements Invariant { public boolean"
                                     + " holds() {")
+                    .append(" int a = bounds.a(); int b = bounds.b(); var xs = bounds.xs(); ")
                     .append(
-                            " int a = bounds.a(); int b = bounds.b(); var xs = bounds.xs(); return"
-                                    + " ")
-                    .append(expressions.get(i))
-                    .append("; } }\n");
+                            expressions.get(i).endsWith(";")
+                                    ? expressions.get(i)
+                                    : "return " + expressions.get(i) + ";")
+                    .append(" } }\n");
         }
         var report =
                 TestModels.prove(
@@ -97,7 +101,7 @@ class JavaSubsetTest {
     }
 
     /// Asserts that the reason to omit each expression, or "proved", starts with the given text.
-    private static void assertResults(String expectedResult, String expressionLines) {
+    static void assertResults(String expectedResult, String expressionLines) {
         var expressions = expressionLines.lines().toList();
         var report = proveAsLemmas(expressions);
         var unexpectedResults = new TreeMap<String, String>();

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.prover.library;
 
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
@@ -10,6 +11,7 @@ import dev.ironwright.invariants.prover.value.Value.Marker;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /// The methods of maps and their entries, in the JDK and in the modelling API's `Values`.
 final class MapMethods {
@@ -58,8 +60,8 @@ final class MapMethods {
             Failures.failIf(map.keys().contains(keysAndValues.get(i)));
             map = map.put(keysAndValues.get(i), keysAndValues.get(i + 1));
         }
-        return map;
-    }
+        var keys = IntStream.range(0, keysAndValues.size() / 2).mapToObj(i -> keysAndValues.get(2 * i)).toList();
+return new SymbolicMap(SymbolicCollection.of(keys).asDistinctSet(), map.lookup()); }
 
     static Value call(SymbolicMap map, LibraryCall call) {
         return switch (call.signature()) {

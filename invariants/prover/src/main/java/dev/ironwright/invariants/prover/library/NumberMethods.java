@@ -52,6 +52,8 @@ public final class NumberMethods {
                                     Terms.less(call.integer(0), call.integer(1)),
                                     call.integer(0),
                                     call.integer(1));
+                    case "Integer.sum/2", "Long.sum/2" ->
+                            Terms.plus(call.integer(0), call.integer(1));
                     case "Math.abs/1" ->
                             Terms.conditional(
                                     Terms.less(call.integer(0), Terms.ZERO),

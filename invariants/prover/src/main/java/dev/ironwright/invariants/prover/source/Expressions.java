@@ -23,6 +23,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Nulls;
+import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Lambda;
@@ -73,8 +74,14 @@ final class Expressions {
     /// Evaluates an expression, and records a failure if it is null.
     Value evaluate(ExpressionTree expression, Bindings bindings) {
         return sources.locatedAt(
-                expression, () -> Nulls.requireNonNull(evaluateNullable(expression, bindings)));
-    }
+                expression, () -> requireNonNull(expression, evaluateNullable(expression, bindings))); }
+
+private Value requireNonNull(Tree expression, Value value) {
+  if (Nulls.mayBeNull(value) && !(sources.parentOf(expression) instanceof BinaryTree || sources.parentOf(expression) instanceof MemberSelectTree)) {
+     Translation.noteNullEscape(sources.locate(new UnsupportedConstructException("passing on the null that Map.get returns", "Test containsKey first, or use getOrDefault or Optional.ofNullable."), expression));
+  }
+  return Nulls.requireNonNull(value);
+}
 
     Value evaluateNullable(ExpressionTree expression, Bindings bindings) {
         return sources.locatedAt(
@@ -130,14 +137,14 @@ final class Expressions {
         return tree.getKind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    /// Only a comparison of two references accepts null.
+    /// Only a comparison of two references and a string concatenation accept null.
     private Value evaluateOperand(BinaryTree operation, ExpressionTree operand, Bindings bindings) {
         boolean comparesReferences =
                 (operation.getKind() == Tree.Kind.EQUAL_TO
                                 || operation.getKind() == Tree.Kind.NOT_EQUAL_TO)
                         && !sources.typeOf(operation.getLeftOperand()).getKind().isPrimitive()
                         && !sources.typeOf(operation.getRightOperand()).getKind().isPrimitive();
-        if (!comparesReferences) {
+        if (!comparesReferences && sources.typeOf(operation).getKind().isPrimitive()) {
             return evaluate(operand, bindings);
         }
         return operand.getKind() == Tree.Kind.NULL_LITERAL
@@ -313,11 +320,15 @@ final class Expressions {
                         declaration,
                         () ->
                                 Failures.possiblySkipped(
-                                        () -> Nulls.requireNonNull(body.apply(arguments)))));
+                                        () -> requireNonNull(declaration, body.apply(arguments)))));
     }
 
     private Value evaluateCall(MethodInvocationTree call, Bindings bindings) {
         var method = (ExecutableElement) sources.elementOf(call);
+        if (new LocalVariables(sources).isForEachCall(call)) {
+            throw new UnsupportedConstructException(
+                    "forEach inside an expression", "Make it a statement.");
+        }
         var receiver = bindings.receiver();
         if (call.getMethodSelect() instanceof MemberSelectTree select) {
             if (method.getModifiers().contains(Modifier.STATIC)) {

@@ -2,12 +2,14 @@ package dev.ironwright.invariants.prover.source;
 
 import com.google.common.collect.Iterables;
 import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.BreakTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import com.sun.source.tree.YieldTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.TreeScanner;
@@ -142,7 +144,9 @@ public final class SourceIndex {
         return usesByVariable.getOrDefault(variable, List.of());
     }
 
-    List<TreePath> usesIn(Tree scope, Element variable) {
+    Tree parentOf(Tree tree) { return pathOf(tree).getParentPath().getLeaf(); }
+
+List<TreePath> usesIn(Tree scope, Element variable) {
         return usesOf(variable).stream().filter(use -> Iterables.contains(use, scope)).toList();
     }
 
@@ -158,9 +162,9 @@ public final class SourceIndex {
                 enclosingTree ->
                         switch (enclosingTree.getKind()) {
                             case FOR_LOOP, ENHANCED_FOR_LOOP, WHILE_LOOP, DO_WHILE_LOOP ->
-                                    jump.getKind() != Tree.Kind.YIELD;
-                            case SWITCH, LABELED_STATEMENT -> jump.getKind() == Tree.Kind.BREAK;
-                            case SWITCH_EXPRESSION -> jump.getKind() == Tree.Kind.YIELD;
+                                    !(jump instanceof YieldTree);
+                            case SWITCH, LABELED_STATEMENT -> jump instanceof BreakTree;
+                            case SWITCH_EXPRESSION -> jump instanceof YieldTree;
                             default -> false;
                         });
     }
@@ -174,7 +178,7 @@ public final class SourceIndex {
                 if (tree != null) {
                     subtrees.add(tree);
                 }
-                return super.scan(tree, unused);
+                return super.scan(tree, null);
             }
         }.scan(root, null);
         return subtrees;
@@ -283,7 +287,7 @@ public final class SourceIndex {
         return declaration == null ? evaluation.get() : locatedAt(declaration, evaluation);
     }
 
-    private UnsupportedConstructException locate(
+    UnsupportedConstructException locate(
             UnsupportedConstructException exception, Tree tree) {
         var unit = pathOf(tree).getCompilationUnit();
         // A chain of calls starts on its first line, but the method's name may be further down.

@@ -279,7 +279,7 @@ public final class TranslationValidator {
                                                                                     translation))
                                                             .term)
                                             == javaValue);
-            if (!isKnownImprecision) {
+            if (!isKnownImprecision) { Translation.nullEscape().ifPresent(explanation -> { throw explanation; });
                 throw mismatch("\"" + name + "\"", javaValue);
             }
         }

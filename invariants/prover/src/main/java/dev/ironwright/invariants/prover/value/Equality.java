@@ -30,14 +30,16 @@ public final class Equality {
             return ofChoice(choice, first);
         }
         if (first == Marker.NULL || second == Marker.NULL) {
-            return Terms.truth(first == second);
+            return Terms.truth(first.equals(second));
         }
         return switch (first) {
             case SymbolicMap map when second instanceof SymbolicMap secondMap ->
                     map.isEqualTo(secondMap);
             case Scalar scalar when second instanceof Scalar secondScalar ->
                     ofScalars(scalar, secondScalar);
-            case OptionalValue(var isPresent, var content)
+            case Scalar scalar when isEnumVariant(scalar) && second instanceof Composite -> Terms.FALSE;
+case Composite _ when second instanceof Scalar scalar && isEnumVariant(scalar) -> Terms.FALSE;
+case OptionalValue(var isPresent, var content)
                     when second instanceof OptionalValue optional ->
                     Terms.and(
                             Terms.equal(isPresent, optional.isPresent()),
@@ -60,7 +62,10 @@ public final class Equality {
         };
     }
 
-    private static Term ofChoice(Choice choice, Value value) {
+    /// Returns true for a constant of an enum that may share an interface with records.
+private static boolean isEnumVariant(Scalar scalar) { return scalar.type().isEnum() && scalar.type().getInterfaces().length > 0; }
+
+private static Term ofChoice(Choice choice, Value value) {
         return Terms.conditional(
                 choice.condition(), of(choice.ifTrue(), value), of(choice.ifFalse(), value));
     }

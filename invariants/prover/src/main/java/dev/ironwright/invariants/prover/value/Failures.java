@@ -76,14 +76,13 @@ public final class Failures {
         }
     }
 
-    /// Returns true if the condition may hold within [#attemptWithCertainFailures], where no
-    /// obligation would exclude it.
-    static boolean wouldIgnoreInSetup(Term condition) {
-        var failures = Translation.failures();
-        return failures.isInSetup && !Terms.and(failures.pathCondition, condition).isFalse();
-    }
+    /// Returns true within [#attemptWithCertainFailures], where no obligation excludes a failure.
+static boolean isInSetup() { return Translation.failures().isInSetup; }
 
-    /// Evaluates code that Java may skip although its path condition holds, such as a lambda.
+/// Returns false if the condition evidently contradicts the path to the current code.
+static boolean isPossible(Term condition) { return !Terms.and(Translation.failures().pathCondition, condition).isFalse(); }
+
+/// Evaluates code that Java may skip although its path condition holds, such as a lambda.
     public static <T> T possiblySkipped(Supplier<T> evaluation) {
         return Translation.failures().mode == Mode.CERTAIN ? ignored(evaluation) : evaluation.get();
     }

@@ -18,7 +18,9 @@ public final class Nulls {
                 : Terms.truth(value == Marker.NULL);
     }
 
-    /// Returns the value, which is meaningless if it is null.
+    public static boolean mayBeNull(Value value) { return mentionsNull(value) && Failures.isPossible(isNull(value)); }
+
+/// Returns the value, which is meaningless if it is null.
     public static Value withoutNull(Value value) {
         if (value instanceof Choice(var condition, var ifTrue, var ifFalse)
                 && mentionsNull(value)) {
@@ -32,7 +34,7 @@ public final class Nulls {
         if (!mentionsNull(value)) {
             return value;
         }
-        if (Failures.wouldIgnoreInSetup(isNull(value))) {
+        if (Failures.isInSetup() && mayBeNull(value)) {
             throw new UnsupportedConstructException(
                     "a result of Map.get that may be null, in the bounds or the setup",
                     "Use getOrDefault.");

@@ -253,7 +253,7 @@ public final class SymbolicCollection implements Value {
     }
 
     /// Returns the set of the elements, which must be distinct.
-    SymbolicCollection asDistinctSet() {
+    public SymbolicCollection asDistinctSet() {
         return new SymbolicCollection(true, matchQuery, countQuery, null);
     }
 

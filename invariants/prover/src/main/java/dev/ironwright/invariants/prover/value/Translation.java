@@ -13,7 +13,7 @@ public final class Translation {
     private final List<String> strings = new ArrayList<>();
     private final Failures failures = new Failures();
     private final Runnable deadlineCheck;
-    private int approximationCount;
+    private int approximationCount; private Optional<UnsupportedConstructException> nullEscape = Optional.empty();
 
     private Translation(Runnable deadlineCheck) {
         this.deadlineCheck = deadlineCheck;
@@ -60,4 +60,12 @@ public final class Translation {
     public static int approximationCount() {
         return CURRENT.get().approximationCount;
     }
+
+    /// Records a place where null counts as an exception, although Java may pass it on.
+    public static void noteNullEscape(UnsupportedConstructException explanation) {
+        CURRENT.get().nullEscape = nullEscape().or(() -> Optional.of(explanation));
+    }
+
+    /// Returns the first such place, which may explain a difference from the compiled model.
+    public static Optional<UnsupportedConstructException> nullEscape() { return CURRENT.get().nullEscape; }
 }
