@@ -36,7 +36,9 @@ class LoopProofsTest {
     }
 
     /// These hold in every sampled state, so that only the solver can reject them.
-    @Test @Tag("long") void statementsThatFailOnlyForUnsampledIterationsAreNotProved() {
+    @Test
+    @Tag("long")
+    void statementsThatFailOnlyForUnsampledIterationsAreNotProved() {
         assertResults(
                 "not proved",
                 """
@@ -71,6 +73,7 @@ class LoopProofsTest {
                 int i; for (i = a; i < b; i++) { } return i >= b;
                 int first = 0; for (int x : Set.copyOf(xs)) { if (x > a) { first = x; break; } } return first >= 0;
                 var m = new HashMap<Integer, Integer>(); for (int x : xs) m.put(0, x); return m.size() <= 1;
+                var m = new HashMap<Integer, Integer>(); boolean repeats = false; for (int x : xs) { var old = m.put(x, 0); repeats |= old != null; } return !repeats;
                 var reversed = new ArrayList<Integer>(); for (int i = b; i > a; i--) reversed.add(i); return reversed.isEmpty() || reversed.getFirst() == b;
                 outer: for (int x : xs) { for (int y : xs) { if (x > y) continue outer; } } return true;
                 """);

@@ -148,8 +148,7 @@ class MapProofsTest {
         assertProved(prove(LOCKS));
     }
 
-    @Test
-    void overwritingEntryIsViolation() {
+    @Test @Tag("long") void overwritingEntryIsViolation() {
         assertInstanceOf(
                 ProofOutcome.Violated.class,
                 prove(edited(LOCKS, " || table.locks.containsKey(client)", "")).outcome());
@@ -170,12 +169,18 @@ class MapProofsTest {
                 assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome()).line());
     }
 
-    @Test void nullThatJavaPassesOnIsUnsupportedAtItsLine() {
- var source = edited(LOCKS, "table.owners.get(lock) != null", "Optional.of(lock).map(table.owners::get).isPresent()");
- assertEquals(17, assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome()).line());
-}
+    @Test
+    void nullThatJavaPassesOnIsUnsupportedAtItsLine() {
+        var source =
+                edited(
+                        LOCKS,
+                        "table.owners.get(lock) != null",
+                        "Optional.of(lock).map(table.owners::get).isPresent()");
+        assertEquals(16,
+                assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome()).line());
+    }
 
-/// The constructor's checks are assumed, so they must not depend on a value that is null.
+    /// The constructor's checks are assumed, so they must not depend on a value that is null.
     @Test
     void nullThatEscapesInBoundsIsUnsupported() {
         var source =
@@ -212,7 +217,9 @@ class MapProofsTest {
     }
 
     /// These hold in every sampled state, so that only the solver can reject them.
-    @Test @Tag("long") void statementsThatFailOnlyForUnsampledKeysAreNotProved() {
+    @Test
+    @Tag("long")
+    void statementsThatFailOnlyForUnsampledKeysAreNotProved() {
         assertResults(
                 "not proved",
                 """

@@ -60,8 +60,12 @@ final class MapMethods {
             Failures.failIf(map.keys().contains(keysAndValues.get(i)));
             map = map.put(keysAndValues.get(i), keysAndValues.get(i + 1));
         }
-        var keys = IntStream.range(0, keysAndValues.size() / 2).mapToObj(i -> keysAndValues.get(2 * i)).toList();
-return new SymbolicMap(SymbolicCollection.of(keys).asDistinctSet(), map.lookup()); }
+        var keys =
+                IntStream.range(0, keysAndValues.size() / 2)
+                        .mapToObj(i -> keysAndValues.get(2 * i))
+                        .toList();
+        return new SymbolicMap(SymbolicCollection.of(keys).asDistinctSet(), map.lookup());
+    }
 
     static Value call(SymbolicMap map, LibraryCall call) {
         return switch (call.signature()) {

@@ -118,8 +118,10 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
                     isStep(number.argument(1), step),
                     isStep(number.argument(2), step));
         }
-        if (number.is(Operator.MINUS) && number.argument(0).equals(Terms.ZERO)) { return isStep(number.argument(1), Terms.minus(Terms.ZERO, step)); }
-if (!number.equals(step) && !number.equals(Terms.ZERO)) {
+        if (number.is(Operator.MINUS) && number.argument(0).equals(Terms.ZERO)) {
+            return isStep(number.argument(1), Terms.minus(Terms.ZERO, step));
+        }
+        if (!number.equals(step) && !number.equals(Terms.ZERO)) {
             throw new UnsupportedConstructException(
                     "a loop of unknown length that adds more than one in an iteration",
                     "Count at most one for each element, or keep the total in the state.");

@@ -74,14 +74,24 @@ final class Expressions {
     /// Evaluates an expression, and records a failure if it is null.
     Value evaluate(ExpressionTree expression, Bindings bindings) {
         return sources.locatedAt(
-                expression, () -> requireNonNull(expression, evaluateNullable(expression, bindings))); }
+                expression,
+                () -> requireNonNull(expression, evaluateNullable(expression, bindings)));
+    }
 
-private Value requireNonNull(Tree expression, Value value) {
-  if (Nulls.mayBeNull(value) && !(sources.parentOf(expression) instanceof BinaryTree || sources.parentOf(expression) instanceof MemberSelectTree)) {
-     Translation.noteNullEscape(sources.locate(new UnsupportedConstructException("passing on the null that Map.get returns", "Test containsKey first, or use getOrDefault or Optional.ofNullable."), expression));
-  }
-  return Nulls.requireNonNull(value);
-}
+    private Value requireNonNull(Tree expression, Value value) {
+        if (Nulls.mayBeNull(value)
+                && !(sources.parentOf(expression) instanceof BinaryTree
+                        || sources.parentOf(expression) instanceof MemberSelectTree)) {
+            Translation.noteNullEscape(
+                    sources.locate(
+                            new UnsupportedConstructException(
+                                    "passing on the null that Map.get returns",
+                                    "Test containsKey first, or use getOrDefault or"
+                                            + " Optional.ofNullable."),
+                            expression));
+        }
+        return Nulls.requireNonNull(value);
+    }
 
     Value evaluateNullable(ExpressionTree expression, Bindings bindings) {
         return sources.locatedAt(

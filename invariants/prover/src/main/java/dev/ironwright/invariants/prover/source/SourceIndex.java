@@ -144,9 +144,11 @@ public final class SourceIndex {
         return usesByVariable.getOrDefault(variable, List.of());
     }
 
-    Tree parentOf(Tree tree) { return pathOf(tree).getParentPath().getLeaf(); }
+    Tree parentOf(Tree tree) {
+        return pathOf(tree).getParentPath().getLeaf();
+    }
 
-List<TreePath> usesIn(Tree scope, Element variable) {
+    List<TreePath> usesIn(Tree scope, Element variable) {
         return usesOf(variable).stream().filter(use -> Iterables.contains(use, scope)).toList();
     }
 
@@ -287,8 +289,7 @@ List<TreePath> usesIn(Tree scope, Element variable) {
         return declaration == null ? evaluation.get() : locatedAt(declaration, evaluation);
     }
 
-    UnsupportedConstructException locate(
-            UnsupportedConstructException exception, Tree tree) {
+    UnsupportedConstructException locate(UnsupportedConstructException exception, Tree tree) {
         var unit = pathOf(tree).getCompilationUnit();
         // A chain of calls starts on its first line, but the method's name may be further down.
         long position =

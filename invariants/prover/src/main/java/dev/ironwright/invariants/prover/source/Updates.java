@@ -3,8 +3,10 @@ package dev.ironwright.invariants.prover.source;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.CompoundAssignmentTree;
+import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
@@ -33,7 +35,7 @@ record Updates(SourceIndex sources) {
         OR,
         /// `x.add(…)` or `x.addAll(…)`.
         INSERT,
-        /// `x.put(operand, …)`.
+        /// `x.put(operand, …)`, whose result is not used.
         PUT,
         OTHER
     }
@@ -75,10 +77,7 @@ record Updates(SourceIndex sources) {
                     switch (select.getIdentifier().toString()) {
                         case "add", "addAll" ->
                                 update(select.getExpression(), Operation.INSERT, null, 1);
-                        case "put" ->
-                                update(
-                                        select.getExpression(),
-                                        Operation.PUT,
+                        case "put" -> update(select.getExpression(), isResultUsed(call) ? Operation.OTHER : Operation.PUT,
                                         call.getArguments().getFirst(),
                                         1);
                         default -> update(select.getExpression(), Operation.OTHER, null, 1);
@@ -87,7 +86,11 @@ record Updates(SourceIndex sources) {
         };
     }
 
-    /// Returns true for a call of a library method that changes its receiver.
+    private boolean isResultUsed(MethodInvocationTree call) {
+ return !(sources.parentOf(call) instanceof ExpressionStatementTree || sources.parentOf(call) instanceof LambdaExpressionTree);
+}
+
+/// Returns true for a call of a library method that changes its receiver.
     boolean isMutatingCall(MethodInvocationTree call) {
         var method = sources.elementOf(call);
         return sources.declarationOf(method) == null

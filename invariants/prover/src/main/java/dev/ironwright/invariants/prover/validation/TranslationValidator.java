@@ -279,7 +279,11 @@ public final class TranslationValidator {
                                                                                     translation))
                                                             .term)
                                             == javaValue);
-            if (!isKnownImprecision) { Translation.nullEscape().ifPresent(explanation -> { throw explanation; });
+            if (!isKnownImprecision) {
+                Translation.nullEscape()
+                        .ifPresent(explanation -> {
+                            throw explanation;
+                        });
                 throw mismatch("\"" + name + "\"", javaValue);
             }
         }

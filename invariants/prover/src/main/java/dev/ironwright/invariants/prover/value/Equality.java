@@ -37,9 +37,11 @@ public final class Equality {
                     map.isEqualTo(secondMap);
             case Scalar scalar when second instanceof Scalar secondScalar ->
                     ofScalars(scalar, secondScalar);
-            case Scalar scalar when isEnumVariant(scalar) && second instanceof Composite -> Terms.FALSE;
-case Composite _ when second instanceof Scalar scalar && isEnumVariant(scalar) -> Terms.FALSE;
-case OptionalValue(var isPresent, var content)
+            case Scalar scalar when isEnumVariant(scalar) && second instanceof Composite ->
+                    Terms.FALSE;
+            case Composite _ when second instanceof Scalar scalar && isEnumVariant(scalar) ->
+                    Terms.FALSE;
+            case OptionalValue(var isPresent, var content)
                     when second instanceof OptionalValue optional ->
                     Terms.and(
                             Terms.equal(isPresent, optional.isPresent()),
@@ -63,9 +65,11 @@ case OptionalValue(var isPresent, var content)
     }
 
     /// Returns true for a constant of an enum that may share an interface with records.
-private static boolean isEnumVariant(Scalar scalar) { return scalar.type().isEnum() && scalar.type().getInterfaces().length > 0; }
+    private static boolean isEnumVariant(Scalar scalar) {
+        return scalar.type().isEnum() && scalar.type().getInterfaces().length > 0;
+    }
 
-private static Term ofChoice(Choice choice, Value value) {
+    private static Term ofChoice(Choice choice, Value value) {
         return Terms.conditional(
                 choice.condition(), of(choice.ifTrue(), value), of(choice.ifFalse(), value));
     }

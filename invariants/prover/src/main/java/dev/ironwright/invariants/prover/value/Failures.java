@@ -77,12 +77,16 @@ public final class Failures {
     }
 
     /// Returns true within [#attemptWithCertainFailures], where no obligation excludes a failure.
-static boolean isInSetup() { return Translation.failures().isInSetup; }
+    static boolean isInSetup() {
+        return Translation.failures().isInSetup;
+    }
 
-/// Returns false if the condition evidently contradicts the path to the current code.
-static boolean isPossible(Term condition) { return !Terms.and(Translation.failures().pathCondition, condition).isFalse(); }
+    /// Returns false if the condition evidently contradicts the path to the current code.
+    static boolean isPossible(Term condition) {
+        return !Terms.and(Translation.failures().pathCondition, condition).isFalse();
+    }
 
-/// Evaluates code that Java may skip although its path condition holds, such as a lambda.
+    /// Evaluates code that Java may skip although its path condition holds, such as a lambda.
     public static <T> T possiblySkipped(Supplier<T> evaluation) {
         return Translation.failures().mode == Mode.CERTAIN ? ignored(evaluation) : evaluation.get();
     }

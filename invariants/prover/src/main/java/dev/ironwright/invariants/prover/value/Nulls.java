@@ -18,9 +18,11 @@ public final class Nulls {
                 : Terms.truth(value == Marker.NULL);
     }
 
-    public static boolean mayBeNull(Value value) { return mentionsNull(value) && Failures.isPossible(isNull(value)); }
+    public static boolean mayBeNull(Value value) {
+        return mentionsNull(value) && Failures.isPossible(isNull(value));
+    }
 
-/// Returns the value, which is meaningless if it is null.
+    /// Returns the value, which is meaningless if it is null.
     public static Value withoutNull(Value value) {
         if (value instanceof Choice(var condition, var ifTrue, var ifFalse)
                 && mentionsNull(value)) {

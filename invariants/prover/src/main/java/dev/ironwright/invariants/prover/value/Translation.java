@@ -13,7 +13,8 @@ public final class Translation {
     private final List<String> strings = new ArrayList<>();
     private final Failures failures = new Failures();
     private final Runnable deadlineCheck;
-    private int approximationCount; private Optional<UnsupportedConstructException> nullEscape = Optional.empty();
+    private int approximationCount;
+    private Optional<UnsupportedConstructException> nullEscape = Optional.empty();
 
     private Translation(Runnable deadlineCheck) {
         this.deadlineCheck = deadlineCheck;
@@ -67,5 +68,7 @@ public final class Translation {
     }
 
     /// Returns the first such place, which may explain a difference from the compiled model.
-    public static Optional<UnsupportedConstructException> nullEscape() { return CURRENT.get().nullEscape; }
+    public static Optional<UnsupportedConstructException> nullEscape() {
+        return CURRENT.get().nullEscape;
+    }
 }
