@@ -74,10 +74,12 @@ final class ActionResultCache {
         return actionResult;
     }
 
-    /// Sets the listener for reached cells, which may see a cell more than once.
+    /// Sets the listener for reached cells, which may see a cell more than once. It first
+    /// receives the cells of an earlier search.
     void setReachedListener(Consumer<LocalCell> listener) {
         assert Thread.holdsLock(transitionTables);
         reachedResultListener = listener;
+        resultsByKey.values().forEach(listener);
     }
 
     /// Returns the cell for a key, evaluating the action on a cache miss.
@@ -318,8 +320,8 @@ final class ActionResultCache {
                 && !(action.action() instanceof PairAction<?, ?>)) {
             throw Mistake.malformed(
                     action.action().getClass(),
-                    "the shared variables are written without being read by the action "
-                            + action.type().name(),
+                    "the action %s calls `write`, but has no access to the shared variables"
+                            .formatted(action.type().name()),
                     "Implement HostSharedAction, whose step receives the shared variables, or give"
                             + " a receiving action a component of their type.");
         }

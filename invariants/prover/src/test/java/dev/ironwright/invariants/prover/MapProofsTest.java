@@ -143,7 +143,12 @@ class MapProofsTest {
                         .outcome());
     }
 
-    @Test
+    @Test void validationDetectsWrongEntries() {
+ValidationTest.assertMistranslationIsDetected(MIRROR, "Set.of()), in.source())", "Set.of()), at.self())");
+ValidationTest.assertMistranslationIsDetected(MIRROR, "put(self.holders, version,", "put(self.holders, 0,");
+}
+
+@Test
     void mapsInSharedVariablesAreProved() {
         assertProved(prove(LOCKS));
     }

@@ -69,7 +69,11 @@ class PatternProofsTest {
         assertProved(prove(JOBS));
     }
 
-    @Test
+    @Test void validationDetectsWrongVariant() {
+ValidationTest.assertMistranslationIsDetected(JOBS, "new Finished(total)", "new Working(0, total)");
+}
+
+@Test
     void wrongVariantIsViolation() {
         assertInstanceOf(
                 ProofOutcome.Violated.class,

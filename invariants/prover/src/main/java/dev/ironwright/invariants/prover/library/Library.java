@@ -6,6 +6,7 @@ import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Nulls;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.SymbolicFaults;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
@@ -18,6 +19,7 @@ import dev.ironwright.invariants.prover.value.Value.OptionalValue;
 import dev.ironwright.invariants.prover.value.Value.Scalar;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
@@ -52,6 +54,9 @@ public final class Library {
         }
         if (type == HashMap.class || type == LinkedHashMap.class) {
             return MapMethods.construct(arguments);
+}
+        if (type == Faults.class && arguments.isEmpty()) {
+            return new Opaque(SymbolicFaults.NONE);
         }
         return CollectionMethods.construct(type, arguments);
     }
@@ -78,6 +83,8 @@ public final class Library {
                                         Nulls.withoutNull(call.argument(0)));
                         case "Collections.min/1", "Collections.max/1" ->
                                 Extremes.ofCollection(call);
+                        case "Function.identity/0", "UnaryOperator.identity/0" ->
+                                new Lambda(List::getFirst);
                         case "Predicate.not/1" -> negate(call.argument(0));
                         default -> CollectionMethods.callStatic(call);
                     };
@@ -98,6 +105,7 @@ public final class Library {
                     format(scalar, call);
             case Scalar scalar -> NumberMethods.call(scalar, call);
             case Opaque(Layout layout) -> new Opaque(SetupMethods.call(layout, call));
+            case Opaque(SymbolicFaults faults) -> new Opaque(FaultsMethods.call(faults, call));
             case Opaque(Layout.HostContext context) -> SetupMethods.callLocal(context, call);
             case Composite composite -> ModellingMethods.call(composite, call);
             case Lambda _ when call.qualifiedSignature().equals("Predicate.negate/0") ->

@@ -12,6 +12,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Choice;
@@ -46,7 +47,7 @@ record Loops(SourceIndex sources, Statements statements) {
                 loop.order() == Loop.Order.OF_COLLECTION
                         ? MAX_UNROLLED_ELEMENTS
                         : MAX_UNROLLED_COUNTER_VALUES;
-        if (elements.isOrdered()
+        if (Translation.mayUnroll(loop.tree()) && elements.isOrdered()
                 && elements.size().isNumber()
                 && elements.size().value() <= maxIterations) {
             var values =
@@ -163,7 +164,7 @@ record Loops(SourceIndex sources, Statements statements) {
                         finalBindings ->
                                 new Value.Opaque(
                                         new Break(outerBindings.changesIn(finalBindings))));
-        boolean mayExit = mayExit(loop);
+        boolean mayExit = mayExit(loop); if (mayExit) { Translation.noteSearchedLoop(loop.tree()); }
         UnaryOperator<Value> iteration =
                 element -> {
                     Supplier<Value> execution =
