@@ -143,17 +143,22 @@ class MapProofsTest {
                         .outcome());
     }
 
-    @Test void validationDetectsWrongEntries() {
-ValidationTest.assertMistranslationIsDetected(MIRROR, "Set.of()), in.source())", "Set.of()), at.self())");
-ValidationTest.assertMistranslationIsDetected(MIRROR, "put(self.holders, version,", "put(self.holders, 0,");
-}
+    @Test
+    void validationDetectsWrongEntries() {
+        ValidationTest.assertMistranslationIsDetected(
+                MIRROR, "Set.of()), in.source())", "Set.of()), at.self())");
+        ValidationTest.assertMistranslationIsDetected(
+                MIRROR, "put(self.holders, version,", "put(self.holders, 0,");
+    }
 
-@Test
+    @Test
     void mapsInSharedVariablesAreProved() {
         assertProved(prove(LOCKS));
     }
 
-    @Test @Tag("long") void overwritingEntryIsViolation() {
+    @Test
+    @Tag("long")
+    void overwritingEntryIsViolation() {
         assertInstanceOf(
                 ProofOutcome.Violated.class,
                 prove(edited(LOCKS, " || table.locks.containsKey(client)", "")).outcome());
@@ -181,7 +186,8 @@ ValidationTest.assertMistranslationIsDetected(MIRROR, "put(self.holders, version
                         LOCKS,
                         "table.owners.get(lock) != null",
                         "Optional.of(lock).map(table.owners::get).isPresent()");
-        assertEquals(16,
+        assertEquals(
+                16,
                 assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome()).line());
     }
 

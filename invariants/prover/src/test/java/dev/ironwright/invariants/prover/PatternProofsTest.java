@@ -69,11 +69,14 @@ class PatternProofsTest {
         assertProved(prove(JOBS));
     }
 
-    @Test void validationDetectsWrongVariant() {
-ValidationTest.assertMistranslationIsDetected(JOBS, "new Finished(total)", "new Working(0, total)");
-}
+    @Test
+    void validationDetectsWrongVariant() {
+        ValidationTest.assertMistranslationIsDetected(
+                JOBS, "new Finished(total)", "new Working(0, total)");
+    }
 
-@Test
+    @Test
+    @Tag("long")
     void wrongVariantIsViolation() {
         assertInstanceOf(
                 ProofOutcome.Violated.class,

@@ -195,8 +195,12 @@ class SoundnessTest {
                         "new Node(false, List.of(0, bounds.key))"));
     }
 
-    @Test void claimWithCountedLoopIsAssumedNoMoreStrictlyThanItWasProved() {
-assertFaultyAndNotProved(edited(violatedIf("self.log.contains(1000)",
+    @Test
+    void claimWithCountedLoopIsAssumedNoMoreStrictlyThanItWasProved() {
+        assertFaultyAndNotProved(
+                edited(
+                        violatedIf(
+                                "self.log.contains(1000)",
                                 """
                                 record ZeroComesFirst(At<Node> node) implements Invariant {
                                     public boolean holds() {
@@ -208,10 +212,12 @@ assertFaultyAndNotProved(edited(violatedIf("self.log.contains(1000)",
                                         return true;
                                     }
                                 }
-                                """), "new Node(false, List.of())", "new Node(false, List.of(0, bounds.key))"));
-}
+                                """),
+                        "new Node(false, List.of())",
+                        "new Node(false, List.of(0, bounds.key))"));
+    }
 
-@Test
+    @Test
     void boundsWithTheSameNameMayDiffer() {
         var source =
                 edited(

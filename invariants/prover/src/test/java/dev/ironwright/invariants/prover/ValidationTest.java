@@ -91,11 +91,17 @@ class ValidationTest {
                     Node.class, 1                   @ Node.class, 0
                     """)
     void mistranslationIsAnInternalError(String compiledText, String translatedText) {
-        assertMistranslationIsDetected(MODEL, compiledText, translatedText); }
+        assertMistranslationIsDetected(MODEL, compiledText, translatedText);
+    }
 
-static void assertMistranslationIsDetected(String source, String compiledText, String translatedText) {
-var mismatchedModel = new Loaded("model", TestModels.load(source).model(), TestModels.load(edited(source, compiledText, translatedText)).sources(),
-Optional.empty(),
+    static void assertMistranslationIsDetected(
+            String source, String compiledText, String translatedText) {
+        var mismatchedModel =
+                new Loaded(
+                        "model",
+                        TestModels.load(source).model(),
+                        TestModels.load(edited(source, compiledText, translatedText)).sources(),
+                        Optional.empty(),
                         List.of());
         var request = ProofRequest.DEFAULT.withCounterexampleSearch(false);
         var error =

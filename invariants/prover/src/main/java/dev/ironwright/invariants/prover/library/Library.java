@@ -54,7 +54,7 @@ public final class Library {
         }
         if (type == HashMap.class || type == LinkedHashMap.class) {
             return MapMethods.construct(arguments);
-}
+        }
         if (type == Faults.class && arguments.isEmpty()) {
             return new Opaque(SymbolicFaults.NONE);
         }

@@ -47,7 +47,8 @@ record Loops(SourceIndex sources, Statements statements) {
                 loop.order() == Loop.Order.OF_COLLECTION
                         ? MAX_UNROLLED_ELEMENTS
                         : MAX_UNROLLED_COUNTER_VALUES;
-        if (Translation.mayUnroll(loop.tree()) && elements.isOrdered()
+        if (Translation.mayUnroll(loop.tree())
+                && elements.isOrdered()
                 && elements.size().isNumber()
                 && elements.size().value() <= maxIterations) {
             var values =
@@ -164,7 +165,10 @@ record Loops(SourceIndex sources, Statements statements) {
                         finalBindings ->
                                 new Value.Opaque(
                                         new Break(outerBindings.changesIn(finalBindings))));
-        boolean mayExit = mayExit(loop); if (mayExit) { Translation.noteSearchedLoop(loop.tree()); }
+        boolean mayExit = mayExit(loop);
+        if (mayExit) {
+            Translation.noteSearchedLoop(loop.tree());
+        }
         UnaryOperator<Value> iteration =
                 element -> {
                     Supplier<Value> execution =

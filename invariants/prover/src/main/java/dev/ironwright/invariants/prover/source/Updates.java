@@ -77,7 +77,10 @@ record Updates(SourceIndex sources) {
                     switch (select.getIdentifier().toString()) {
                         case "add", "addAll" ->
                                 update(select.getExpression(), Operation.INSERT, null, 1);
-                        case "put" -> update(select.getExpression(), isResultUsed(call) ? Operation.OTHER : Operation.PUT,
+                        case "put" ->
+                                update(
+                                        select.getExpression(),
+                                        isResultUsed(call) ? Operation.OTHER : Operation.PUT,
                                         call.getArguments().getFirst(),
                                         1);
                         default -> update(select.getExpression(), Operation.OTHER, null, 1);
@@ -87,10 +90,11 @@ record Updates(SourceIndex sources) {
     }
 
     private boolean isResultUsed(MethodInvocationTree call) {
- return !(sources.parentOf(call) instanceof ExpressionStatementTree || sources.parentOf(call) instanceof LambdaExpressionTree);
-}
+        return !(sources.parentOf(call) instanceof ExpressionStatementTree
+                || sources.parentOf(call) instanceof LambdaExpressionTree);
+    }
 
-/// Returns true for a call of a library method that changes its receiver.
+    /// Returns true for a call of a library method that changes its receiver.
     boolean isMutatingCall(MethodInvocationTree call) {
         var method = sources.elementOf(call);
         return sources.declarationOf(method) == null
