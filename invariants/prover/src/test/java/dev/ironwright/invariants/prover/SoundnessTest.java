@@ -196,6 +196,28 @@ class SoundnessTest {
     }
 
     @Test
+    void claimWithCountedLoopIsAssumedNoMoreStrictlyThanItWasProved() {
+        assertFaultyAndNotProved(
+                edited(
+                        violatedIf(
+                                "self.log.contains(1000)",
+                                """
+                                record ZeroComesFirst(At<Node> node) implements Invariant {
+                                    public boolean holds() {
+                                        var log = node.state().log;
+                                        for (int i = 0; i < log.size(); i++) {
+                                            if (log.get(i) == 0) break;
+                                            if (log.get(i) == 1000) throw new IllegalStateException();
+                                        }
+                                        return true;
+                                    }
+                                }
+                                """),
+                        "new Node(false, List.of())",
+                        "new Node(false, List.of(0, bounds.key))"));
+    }
+
+    @Test
     void boundsWithTheSameNameMayDiffer() {
         var source =
                 edited(

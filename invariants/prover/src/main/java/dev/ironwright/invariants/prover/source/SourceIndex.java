@@ -1,14 +1,18 @@
 package dev.ironwright.invariants.prover.source;
 
+import com.google.common.collect.Iterables;
 import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.BreakTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import com.sun.source.tree.YieldTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
 
 import dev.ironwright.invariants.prover.library.Library;
@@ -142,6 +146,48 @@ public final class SourceIndex {
         return usesByVariable.getOrDefault(variable, List.of());
     }
 
+    Tree parentOf(Tree tree) {
+        return pathOf(tree).getParentPath().getLeaf();
+    }
+
+    List<TreePath> usesIn(Tree scope, Element variable) {
+        return usesOf(variable).stream().filter(use -> Iterables.contains(use, scope)).toList();
+    }
+
+    boolean isDeclaredIn(Tree scope, Element variable) {
+        return declarationOf(variable) instanceof VariableTree declaration
+                && Iterables.contains(pathOf(declaration), scope);
+    }
+
+    /// Returns the loop or the switch that a `yield`, or a jump without a label, leaves.
+    Tree jumpTargetOf(Tree jump) {
+        return Iterables.find(
+                pathOf(jump),
+                enclosingTree ->
+                        switch (enclosingTree.getKind()) {
+                            case FOR_LOOP, ENHANCED_FOR_LOOP, WHILE_LOOP, DO_WHILE_LOOP ->
+                                    !(jump instanceof YieldTree);
+                            case SWITCH, LABELED_STATEMENT -> jump instanceof BreakTree;
+                            case SWITCH_EXPRESSION -> jump instanceof YieldTree;
+                            default -> false;
+                        });
+    }
+
+    /// Returns a tree and all trees in it, in source order.
+    static List<Tree> subtreesOf(Tree root) {
+        var subtrees = new ArrayList<Tree>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+                if (tree != null) {
+                    subtrees.add(tree);
+                }
+                return super.scan(tree, null);
+            }
+        }.scan(root, null);
+        return subtrees;
+    }
+
     long startOf(Tree tree) {
         return trees.getSourcePositions().getStartPosition(pathOf(tree).getCompilationUnit(), tree);
     }
@@ -258,8 +304,7 @@ public final class SourceIndex {
         return declaration == null ? evaluation.get() : locatedAt(declaration, evaluation);
     }
 
-    private UnsupportedConstructException locate(
-            UnsupportedConstructException exception, Tree tree) {
+    UnsupportedConstructException locate(UnsupportedConstructException exception, Tree tree) {
         var unit = pathOf(tree).getCompilationUnit();
         // A chain of calls starts on its first line, but the method's name may be further down.
         long position =

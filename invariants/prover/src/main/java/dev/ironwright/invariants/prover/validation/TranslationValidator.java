@@ -286,6 +286,10 @@ public final class TranslationValidator {
                                                             .term)
                                             == javaValue);
             if (!isKnownImprecision) {
+                Translation.nullEscape()
+                        .ifPresent(explanation -> {
+                            throw explanation;
+                        });
                 throw mismatch("\"" + name + "\"", javaValue);
             }
         }

@@ -17,6 +17,7 @@ public final class Translation {
     private final Failures failures = new Failures();
     private final Runnable deadlineCheck;
     private int approximationCount;
+    private Optional<UnsupportedConstructException> nullEscape = Optional.empty();
 
     private Translation(Runnable deadlineCheck) {
         this.deadlineCheck = deadlineCheck;
@@ -74,5 +75,15 @@ public final class Translation {
     /// Returns a count that changes whenever an evaluation admits results that Java may not have.
     public static int approximationCount() {
         return CURRENT.get().approximationCount;
+    }
+
+    /// Records a place where null counts as an exception, although Java may pass it on.
+    public static void noteNullEscape(UnsupportedConstructException explanation) {
+        CURRENT.get().nullEscape = nullEscape().or(() -> Optional.of(explanation));
+    }
+
+    /// Returns the first such place, which may explain a difference from the compiled model.
+    public static Optional<UnsupportedConstructException> nullEscape() {
+        return CURRENT.get().nullEscape;
     }
 }
