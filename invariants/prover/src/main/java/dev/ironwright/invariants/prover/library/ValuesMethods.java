@@ -4,6 +4,7 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 
 /// The operations of the modelling API's `Values` on sets and lists.
@@ -37,10 +38,15 @@ final class ValuesMethods {
             case "only/2" ->
                     call.collection(0)
                             .asList()
-                            .flatMap(Choices::alternativesOf)
+                            .flatMap(Choices::casesOf)
                             .filter(element ->
                                     ModellingMethods.isInstance(
                                             element, call.argument(1).payloadAs(Class.class)));
+            case "put/3", "remove/2", "restrict/2", "mapOf/2" -> MapMethods.callStatic(call);
+            case "subsets/1" ->
+                    throw new UnsupportedConstructException(
+                            "the subsets of a collection",
+                            "Count the elements that qualify, or choose one element in each step.");
             default -> throw call.unsupported();
         };
     }

@@ -1,14 +1,18 @@
 package dev.ironwright.invariants.prover.source;
 
+import com.google.common.collect.Iterables;
 import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.BreakTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import com.sun.source.tree.YieldTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
 
 import dev.ironwright.invariants.prover.library.Library;
@@ -31,9 +35,11 @@ import java.util.function.Supplier;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
@@ -140,6 +146,48 @@ public final class SourceIndex {
         return usesByVariable.getOrDefault(variable, List.of());
     }
 
+    Tree parentOf(Tree tree) {
+        return pathOf(tree).getParentPath().getLeaf();
+    }
+
+    List<TreePath> usesIn(Tree scope, Element variable) {
+        return usesOf(variable).stream().filter(use -> Iterables.contains(use, scope)).toList();
+    }
+
+    boolean isDeclaredIn(Tree scope, Element variable) {
+        return declarationOf(variable) instanceof VariableTree declaration
+                && Iterables.contains(pathOf(declaration), scope);
+    }
+
+    /// Returns the loop or the switch that a `yield`, or a jump without a label, leaves.
+    Tree jumpTargetOf(Tree jump) {
+        return Iterables.find(
+                pathOf(jump),
+                enclosingTree ->
+                        switch (enclosingTree.getKind()) {
+                            case FOR_LOOP, ENHANCED_FOR_LOOP, WHILE_LOOP, DO_WHILE_LOOP ->
+                                    !(jump instanceof YieldTree);
+                            case SWITCH, LABELED_STATEMENT -> jump instanceof BreakTree;
+                            case SWITCH_EXPRESSION -> jump instanceof YieldTree;
+                            default -> false;
+                        });
+    }
+
+    /// Returns a tree and all trees in it, in source order.
+    static List<Tree> subtreesOf(Tree root) {
+        var subtrees = new ArrayList<Tree>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void scan(@Nullable Tree tree, @Nullable Void unused) {
+                if (tree != null) {
+                    subtrees.add(tree);
+                }
+                return super.scan(tree, null);
+            }
+        }.scan(root, null);
+        return subtrees;
+    }
+
     long startOf(Tree tree) {
         return trees.getSourcePositions().getStartPosition(pathOf(tree).getCompilationUnit(), tree);
     }
@@ -227,6 +275,19 @@ public final class SourceIndex {
         }
     }
 
+    /// Returns true if an interface of the model, or one that it extends, may replace an inherited
+    /// method. A lambda does not record its interface, so such a call could not be dispatched.
+    boolean overridesWithDefaultMethod(TypeMirror interfaceType) {
+        return interfaceType instanceof DeclaredType declaredType
+                && declaredType.asElement() instanceof TypeElement type
+                && declarationOf(type) != null
+                && !type.getInterfaces().isEmpty()
+                && (ElementFilter.methodsIn(type.getEnclosedElements()).stream()
+                                .anyMatch(ExecutableElement::isDefault)
+                        || type.getInterfaces().stream()
+                                .anyMatch(this::overridesWithDefaultMethod));
+    }
+
     /// Runs an evaluation, and reports unsupported constructs without a location at this tree.
     <T> T locatedAt(Tree tree, Supplier<T> evaluation) {
         try {
@@ -243,8 +304,7 @@ public final class SourceIndex {
         return declaration == null ? evaluation.get() : locatedAt(declaration, evaluation);
     }
 
-    private UnsupportedConstructException locate(
-            UnsupportedConstructException exception, Tree tree) {
+    UnsupportedConstructException locate(UnsupportedConstructException exception, Tree tree) {
         var unit = pathOf(tree).getCompilationUnit();
         // A chain of calls starts on its first line, but the method's name may be further down.
         long position =

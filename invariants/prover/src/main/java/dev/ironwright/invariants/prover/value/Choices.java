@@ -49,6 +49,8 @@ public final class Choices {
                     when second instanceof SymbolicCollection collection
                             && collection.isSet() == elements.isSet() ->
                     SymbolicCollection.merge(condition, elements, collection);
+            case SymbolicMap map when second instanceof SymbolicMap secondMap ->
+                    SymbolicMap.merge(condition, map, secondMap);
             // Moves stay apart, which gives the solver one simple case for each.
             case Composite(var type, var fields)
                     when second instanceof Composite composite
@@ -78,7 +80,9 @@ public final class Choices {
             case AnyOf(var candidates) ->
                     anyElementOf(
                             candidates.flatMap(candidate ->
-                                    alternativesOf(mapAlternatives(candidate, operation))));
+                                    Failures.possiblySkipped(() ->
+                                            alternativesOf(
+                                                    mapAlternatives(candidate, operation)))));
             default -> value == Marker.UNDEFINED ? value : operation.apply(value);
         };
     }
@@ -97,6 +101,17 @@ public final class Choices {
         };
     }
 
+    /// Returns a collection with this one value, split by its structure. Unlike [#alternativesOf],
+    /// it never has more than one element, so it can stand for the value in a collection.
+    public static SymbolicCollection casesOf(Value value) {
+        return switch (value) {
+            case Choice(var condition, var ifTrue, var ifFalse) ->
+                    SymbolicCollection.merge(condition, casesOf(ifTrue), casesOf(ifFalse));
+            case AnyOf _ -> throw value.unsupportedUse();
+            default -> alternativesOf(value);
+        };
+    }
+
     /// Over-approximates the first element of a collection, whose order may be unknown.
     public static Value anyElementOf(SymbolicCollection collection) {
         var candidates = collection.flatMap(Choices::alternativesOf);
@@ -104,6 +119,9 @@ public final class Choices {
         candidates.forEachSymbolicElement(distinctCandidates::add);
         if (distinctCandidates.isEmpty()) {
             return Marker.UNDEFINED;
+        }
+        if (distinctCandidates.contains(Marker.NULL)) {
+            throw new AnyOf(candidates).unsupportedUse();
         }
         var firstCandidate = distinctCandidates.iterator().next();
         boolean isConstant =

@@ -9,6 +9,7 @@ import dev.ironwright.invariants.prover.value.Value.OptionalValue;
 import dev.ironwright.invariants.prover.value.Value.Scalar;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,9 +29,18 @@ public final class Equality {
         if (second instanceof Choice choice) {
             return ofChoice(choice, first);
         }
+        if (first == Marker.NULL || second == Marker.NULL) {
+            return Terms.truth(first.equals(second));
+        }
         return switch (first) {
+            case SymbolicMap map when second instanceof SymbolicMap secondMap ->
+                    map.isEqualTo(secondMap);
             case Scalar scalar when second instanceof Scalar secondScalar ->
                     ofScalars(scalar, secondScalar);
+            case Scalar scalar when isEnumVariant(scalar) && second instanceof Composite ->
+                    Terms.FALSE;
+            case Composite _ when second instanceof Scalar scalar && isEnumVariant(scalar) ->
+                    Terms.FALSE;
             case OptionalValue(var isPresent, var content)
                     when second instanceof OptionalValue optional ->
                     Terms.and(
@@ -39,7 +49,8 @@ public final class Equality {
             case SymbolicCollection elements when second instanceof SymbolicCollection collection ->
                     elements.isEqualTo(collection);
             case Composite(var type, var fields)
-                    when type.isRecord() && second instanceof Composite composite ->
+                    when (type.isRecord() || type == Map.Entry.class)
+                            && second instanceof Composite composite ->
                     type != composite.type()
                             ? Terms.FALSE
                             : Terms.and(
@@ -51,6 +62,11 @@ public final class Equality {
                     throw (first instanceof Value.AnyOf || first == Marker.TEXT ? first : second)
                             .unsupportedUse();
         };
+    }
+
+    /// Returns true for a constant of an enum that may share an interface with records.
+    private static boolean isEnumVariant(Scalar scalar) {
+        return scalar.type().isEnum() && scalar.type().getInterfaces().length > 0;
     }
 
     private static Term ofChoice(Choice choice, Value value) {
