@@ -52,8 +52,8 @@ measure() { # the disabled cache or nothing, arguments
   }
 }
 
-echo '| cache | search | distinct | with | without | without / with |'
-echo '|---|---|---:|---:|---:|---:|'
+echo '| cache | search | distinct | time without / with |'
+echo '|---|---|---:|---:|'
 while IFS='|' read -r candidates arguments; do
   selected=()
   for cache in $candidates; do
@@ -68,6 +68,6 @@ while IFS='|' read -r candidates arguments; do
   for cache in "${selected[@]}"; do
     echo "$cache on $arguments: with $(paste -sd ' ' "$work/seconds."), without $(paste -sd ' ' "$work/seconds.$cache")" >&2
     awk -v on="$(median "$work/seconds.")" -v off="$(median "$work/seconds.$cache")" -v row="| \`$cache\` | \`$arguments\` | $distinct" \
-      'BEGIN {printf "%s | %.2f s | %.2f s | %.2f × |\n", row, on, off, off / on}'
+      'BEGIN {printf "%s | %.2f × |\n", row, off / on}'
   done
 done <<<"$workloads"

@@ -11,8 +11,8 @@ trap 'rm -rf "$work"' EXIT
 
 number() { sed -n "s/.*\"$1\":\"\{0,1\}\([0-9.eE+-]*\).*/\1/p" "$work/out"; }
 
-echo '| resource managers | distinct | generated | seconds | ns per state | generated/s | set, bytes per state | peak, MiB | peak, bytes per state | disk, MiB |'
-echo '|---|---|---|---|---|---|---|---|---|---|'
+echo '| resource managers | distinct | generated | ns per state | generated/s | set, bytes per state | peak, MiB | peak, bytes per state | disk, MiB |'
+echo '|---|---|---|---|---|---|---|---|---|'
 for n in $(seq 5 "$last"); do
   for _ in 1 2 3; do
     /usr/bin/time -o "$work/cost" -f %M "$root/ironwright" check two-phase-commit --set "resourceManagers=$n" \
@@ -24,7 +24,7 @@ for n in $(seq 5 "$last"); do
           n, d, g, s, 1e9 * s / d, g / s / 1e6, b / d, k / 1024, 1024 * k / d, disk / 1048576
       }'
   done | sort -t '|' -k 5,5g | sed -n 2p
-done | tee "$work/rows"
+done | tee "$work/rows" | cut -d '|' -f 1-4,6-
 
 # Two lines over the logarithm of the number of states: nanoseconds and bytes for each.
 awk -F'|' '

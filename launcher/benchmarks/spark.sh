@@ -36,8 +36,8 @@ awk -F'|' '
     return n text
   }
   BEGIN {
-    print "| options | resource managers | distinct | elapsed | ratio to local | CPU time | ratio to local |"
-    print "|---|---|---|---|---|---|---|"
+    print "| options | resource managers | distinct | elapsed / local | CPU time / local |"
+    print "|---|---|---|---|---|"
   }
   NR % 3 == 1 {states = $3; elapsed = $4; cpu = $5}
   $3 != states {
@@ -47,7 +47,7 @@ awk -F'|' '
   }
   {
     sub(/local.*/, "\047&\047", $1)
-    printf "| `%s` | %d | %s | %.1f s | %.1f × | %.1f s | %.1f × |\n", $1, $2, grouped($3), $4, $4 / elapsed, $5, $5 / cpu
+    printf "| `%s` | %d | %s | %.1f × | %.1f × |\n", $1, $2, grouped($3), $4 / elapsed, $5 / cpu
   }
   NR % 3 == 0 {moreStates = $3 - moreStates; moreCpu = $5 - moreCpu}
   END {

@@ -1,5 +1,7 @@
 package dev.ironwright.samples;
 
+import dev.ironwright.protocols.Invariant;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -82,6 +84,16 @@ class ProofsTest {
         for (int seed = 1; seed <= 4; seed++) {
             assertProved(sample, claimNames, seed);
         }
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @ValueSource(strings = {"SimpleLock", "TwoPhase"})
+    void modelWrittenForInductIsProvedUnchanged(String name) {
+        var model = Loader.load("src/test/resources/proofs/" + name + ".java");
+        var report = prove(model, ProofRequest.DEFAULT);
+        assertEquals(new ProofOutcome.Proved(), report.outcome());
+        assertEquals(model.model().claims().stream().filter(claim -> claim.is(Invariant.class)).count(), report.provedClaims().size());
     }
 
     @Tag("long")
