@@ -128,7 +128,7 @@ public final class StateSpace implements FactTable {
         int slot = factIdsBySlot.size();
         var factIdsByValue = new HashMap<Object, Integer>();
         for (var value : domain) {
-            if (factIdsByValue.putIfAbsent(equivalence.wrap(value), facts.size()) == null) {
+            if (factIdsByValue.putIfAbsent(lookupKeyOf(value), facts.size()) == null) {
                 facts.add(slot < hostCount() ? new At<>(instance.hosts().get(slot), value) : value);
                 slotOfFact.add(slot);
             }
@@ -136,6 +136,11 @@ public final class StateSpace implements FactTable {
         factIdsBySlot.add(factIdsByValue);
         firstFactOfSlot.add(facts.size());
         return slot;
+    }
+
+    /// As in the explorer, equal environments are one state, whatever the order of the faults.
+    private Object lookupKeyOf(Object value) {
+        return value instanceof Environment ? value : equivalence.wrap(value);
     }
 
     /// Enumerates the reachable states of the environment, that is, of the faults and clocks.
@@ -294,7 +299,7 @@ public final class StateSpace implements FactTable {
 
     /// Returns the fact that a slot has a value, or -1 if the value is outside the domain.
     public int factIdOf(int slot, Object value) {
-        return factIdsBySlot.get(slot).getOrDefault(equivalence.wrap(value), -1);
+        return factIdsBySlot.get(slot).getOrDefault(lookupKeyOf(value), -1);
     }
 
     /// Returns the fact that a packet is in flight, or -1 if it is outside the domain. The fact of

@@ -208,7 +208,9 @@ record FaultTransitions(
     }
 
     private int environmentFactId(Environment environment) {
-        return space.factIdOf(space.environmentSlot(), environment);
+        int factId = space.factIdOf(space.environmentSlot(), environment);
+        assert factId >= 0 : "the enumeration of environments omits " + environment;
+        return factId;
     }
 
     private void addTransition(
