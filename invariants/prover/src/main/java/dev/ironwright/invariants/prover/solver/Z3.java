@@ -31,6 +31,8 @@ final class Z3 {
             var parameters = context.mkParams();
             parameters.add("rlimit", resourceLimit);
             parameters.add("random_seed", seed);
+            // By default, Z3 replaces the JVM's SIGINT handler during a check.
+            parameters.add("ctrl_c", false);
             solver.setParameters(parameters);
             solver.fromString(script);
             var interrupter = Thread.ofVirtual().start(() -> interruptWhen(shouldStop, context));
