@@ -107,6 +107,16 @@ class ProveTest {
     }
 
     @Test
+    void propertyMayNameAProofOnlyClaimEvenIfTheModelHasNoOtherKind() throws IOException {
+        var source = TURNSTILE.replaceAll("record (NeverNegative|WithinCapacity)", "@ProofOnly $0");
+        var provedRun = prove(source, "--property NeverNegative");
+        assertTrue(provedRun.verdict().startsWith("Proved: NeverNegative"), provedRun.toString());
+        var violatedRun =
+                prove(source, "--property WithinCapacity --expect violated:WithinCapacity");
+        assertEquals(0, violatedRun.exit(), violatedRun.toString());
+    }
+
+    @Test
     void violationBeyondTheDefaultBoundsHasATraceAndExitsWith16() throws IOException {
         var source = TURNSTILE.replace(", max = 3", "");
         var run = prove(source, "--format json");

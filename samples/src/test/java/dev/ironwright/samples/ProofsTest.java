@@ -1,7 +1,5 @@
 package dev.ironwright.samples;
 
-import dev.ironwright.protocols.Invariant;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +11,7 @@ import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.prover.Prover;
+import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -23,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +93,9 @@ class ProofsTest {
         var model = Loader.load("src/test/resources/proofs/" + name + ".java");
         var report = prove(model, ProofRequest.DEFAULT);
         assertEquals(new ProofOutcome.Proved(), report.outcome());
-        assertEquals(model.model().claims().stream().filter(claim -> claim.is(Invariant.class)).count(), report.provedClaims().size());
+        assertEquals(
+                model.model().claims().stream().filter(claim -> claim.is(Invariant.class)).count(),
+                report.provedClaims().size());
     }
 
     @Tag("long")

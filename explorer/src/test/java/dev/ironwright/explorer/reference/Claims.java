@@ -88,7 +88,8 @@ public final class Claims {
 
     /// True when some `Final` claim is true of all of its tuples.
     public boolean isFinal(State state) {
-        return instance.setup().allowsStopping() || of(Final.class).anyMatch(claim -> holds(claim, state, state));
+        return instance.setup().allowsStopping()
+                || of(Final.class).anyMatch(claim -> holds(claim, state, state));
     }
 
     /// The names of the invariants that this state breaks.

@@ -94,7 +94,19 @@ class ProofDocumentTest {
                         Optional.of(OBLIGATION),
                         List.of(Turnstile.withLimit(2), Turnstile.withLimit(3))),
                 "No counterexample was found at these bounds: limit=2 limit=3",
-                "Unknown: the solver could not prove that Enter preserves WithinCapacity.");
+                "Unknown: the solver could not prove that Enter preserves WithinCapacity.",
+                "--set NAME=VALUE");
+    }
+
+    @Test
+    void undecidedInitialStateSuggestsOtherBoundsInsteadOfLemmas() {
+        var initiation = new OpenObligation(Optional.of("WithinCapacity"), Optional.empty());
+
+        assertReportContains(
+                new ProofOutcome.Undecided(Cause.SOLVER, Optional.of(initiation), List.of()),
+                "WithinCapacity holds initially. This may be false at other bounds, and lemmas"
+                        + " cannot help.",
+                "--set NAME=VALUE");
     }
 
     @ParameterizedTest

@@ -25,24 +25,31 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Explains a failed proof with a concrete counterexample: an execution from the explorer, or else
-/// a counterexample to induction. Both are sought at several sizes.
+/// a counterexample to induction. Both are sought at several small sizes. If there is neither,
+/// a shallow search at large sizes follows.
 final class CounterexampleSearch {
     private static final int MAX_INSTANCES = 8;
     private static final int MAX_INDUCTION_INSTANCES = 4;
     private static final long MAX_STATES = 100_000;
     private static final Duration SEARCH_TIME = Duration.ofSeconds(5);
     private static final Duration INDUCTION_TIME = Duration.ofSeconds(10);
+    private static final List<Integer> LARGE_SIZES = List.of(8, 20, 50);
+    private static final int MAX_LARGE_INSTANCES = 9;
+    private static final long MAX_LARGE_STATES = 20_000;
+    private static final Duration LARGE_SEARCH_TIME = Duration.ofSeconds(2);
 
-    private final List<ModelSizes.SizedInstance> sizes;
+    private final ModelSizes modelSizes;
+    private final List<Instance> searchedInstances = new ArrayList<>();
     private final TimeBudget budget;
     private final Consumer<String> progressListener;
 
     CounterexampleSearch(
             ModelSizes modelSizes, TimeBudget budget, Consumer<String> progressListener) {
-        sizes = modelSizes.nearby().stream().limit(MAX_INSTANCES).toList();
+        this.modelSizes = modelSizes;
         this.budget = budget;
         this.progressListener = progressListener;
     }
@@ -54,30 +61,24 @@ final class CounterexampleSearch {
     /// @param claims those claims and the lemmas that the proof assumed
     ProofOutcome explain(
             OpenObligation obligation, List<ClaimType> requiredClaims, List<SymbolicClaim> claims) {
-        var checkedClaims =
-                Values.filter(requiredClaims, claim -> !Model.isProofOnly(claim.record()));
-        var searchedInstances = new ArrayList<Instance>();
-        for (var size : sizes) {
-            if (budget.isExhausted()) {
-                break;
-            }
-            progressListener.accept("searching for a counterexample with " + size.description());
-            searchedInstances.add(size.instance());
-            var violation = findViolation(size.instance(), requiredClaims);
-            if (violation.isPresent()) {
-                boolean hasBothKinds =
-                        !checkedClaims.isEmpty() && checkedClaims.size() < requiredClaims.size();
-                var preferredViolation =
-                        hasBothKinds ? findViolation(size.instance(), checkedClaims) : violation;
-                return new ProofOutcome.Violated(
-                        obligation, preferredViolation.orElse(violation.get()));
-            }
-        }
-        return sizes.stream()
-                .limit(MAX_INDUCTION_INSTANCES)
-                .takeWhile(_ -> !budget.isExhausted())
-                .flatMap(size -> refuteInduction(size, claims, obligation).stream())
-                .findFirst()
+        var nearbySizes = modelSizes.nearby().stream().limit(MAX_INSTANCES).toList();
+        // Lemmas cannot repair the initial states, so induction has nothing to explain there.
+        int inductionInstanceCount =
+                obligation.actionName().isPresent() ? MAX_INDUCTION_INSTANCES : 0;
+        return firstOutcome(
+                        nearbySizes,
+                        MAX_INSTANCES,
+                        size -> searchForViolation(size, searchPlan(), requiredClaims, obligation))
+                .or(() ->
+                        firstOutcome(
+                                nearbySizes,
+                                inductionInstanceCount,
+                                size -> refuteInduction(size, claims, obligation)))
+                .or(() ->
+                        firstOutcome(
+                                modelSizes.enlarged(LARGE_SIZES),
+                                MAX_LARGE_INSTANCES,
+                                size -> searchLargeInstance(size, requiredClaims, obligation)))
                 .orElseGet(() ->
                         new ProofOutcome.Undecided(
                                 ProofOutcome.Undecided.Cause.SOLVER,
@@ -85,14 +86,55 @@ final class CounterexampleSearch {
                                 searchedInstances));
     }
 
-    private Optional<Report> findViolation(Instance instance, List<ClaimType> claims) {
+    private Optional<ProofOutcome> firstOutcome(
+            List<ModelSizes.SizedInstance> sizes,
+            int maxInstances,
+            Function<ModelSizes.SizedInstance, Optional<ProofOutcome>> search) {
+        return sizes.stream()
+                .limit(maxInstances)
+                .takeWhile(_ -> !budget.isExhausted())
+                .flatMap(size -> search.apply(size).stream())
+                .findFirst();
+    }
+
+    /// Searches the first few levels. An error counts only if the open obligation is about errors,
+    /// because a large instance may also exceed a limit of the explorer.
+    private Optional<ProofOutcome> searchLargeInstance(
+            ModelSizes.SizedInstance size, List<ClaimType> claims, OpenObligation obligation) {
+        var plan =
+                searchPlan()
+                        .withMaxStates(MAX_LARGE_STATES)
+                        .withMaxTime(shorter(LARGE_SEARCH_TIME));
+        return searchForViolation(size, plan, claims, obligation)
+                .filter(outcome ->
+                        obligation.claimName().isEmpty()
+                                || (outcome instanceof ProofOutcome.Violated(var _, var search)
+                                        && search.verdict() instanceof Verdict.Violated));
+    }
+
+    private Optional<ProofOutcome> searchForViolation(
+            ModelSizes.SizedInstance size,
+            Plan plan,
+            List<ClaimType> claims,
+            OpenObligation obligation) {
+        progressListener.accept("searching for a counterexample with " + size.description());
+        searchedInstances.add(size.instance());
+        var checkedClaims = Values.filter(claims, claim -> !Model.isProofOnly(claim.record()));
+        boolean hasBothKinds = !checkedClaims.isEmpty() && checkedClaims.size() < claims.size();
+        return findViolation(size.instance(), plan, claims)
+                .map(violation ->
+                        hasBothKinds
+                                ? findViolation(size.instance(), plan, checkedClaims)
+                                        .orElse(violation)
+                                : violation)
+                .map(violation -> new ProofOutcome.Violated(obligation, violation));
+    }
+
+    private Optional<Report> findViolation(Instance instance, Plan plan, List<ClaimType> claims) {
         var claimNames = enabledNames(instance, claims.stream().map(ClaimType::name));
         return Optional.of(
                         Checker.check(
-                                instance.claiming(claimNames),
-                                searchPlan(),
-                                budget.control(),
-                                _ -> {}))
+                                instance.claiming(claimNames), plan, budget.control(), _ -> {}))
                 .filter(search ->
                         search.verdict() instanceof Verdict.Violated
                                 || search.verdict() instanceof Verdict.Failed);

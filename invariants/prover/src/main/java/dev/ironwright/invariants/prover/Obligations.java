@@ -173,7 +173,7 @@ final class Obligations {
         if (failedAttempts.contains(attempt)) {
             return false;
         }
-        progressListener.accept(key.name);
+        progressListener.accept("trying to prove that " + key.name);
         if (!solver.refutes(
                 key.name, formulasOf(premises), Failures.attempt(violation).result(), effort)) {
             failedAttempts.add(attempt);

@@ -5,6 +5,7 @@ import dev.ironwright.invariants.prover.ProofOutcome.Undecided;
 import dev.ironwright.invariants.prover.solver.ObligationSolver;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.source.SourceIndex;
+import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.InvariantCandidates;
 import dev.ironwright.invariants.prover.system.SymbolicBounds;
@@ -284,6 +285,7 @@ final class ProofRun {
         if (!model.system().layout().roles().isEmpty()) {
             sentences.add("The network is " + model.system().layout().network().label() + ".");
         }
+        sentences.addAll(EnvironmentSteps.describeFaults(model.system()));
         for (var claim : Values.concat(selection.requiredClaims(), selection.lemmas())) {
             var condition = claim.record().getAnnotation(When.class);
             if (condition != null) {

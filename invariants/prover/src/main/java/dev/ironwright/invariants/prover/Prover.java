@@ -6,7 +6,10 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.prover.source.SourceIndex;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.ResolvedSources;
+import dev.ironwright.protocols.model.Model;
 
 import java.util.Objects;
 import java.util.Optional;
@@ -53,6 +56,21 @@ public final class Prover {
         var task = new FutureTask<>(run::run);
         Thread.ofPlatform().daemon().name("prover").stackSize(STACK_BYTES).start(task);
         return run.report(await(task, budget).orElseGet(run::stoppedOutcome));
+    }
+
+    /// Returns the model with its proof-only claims. Finding them requires parsing the sources.
+    public static Model modelWithProofOnlyClaims(Loaded loadedModel) {
+        var model = loadedModel.model();
+        var files = loadedModel.sources().files();
+        return files.isEmpty()
+                ? model
+                : ResolvedSources.read(
+                        model,
+                        files,
+                        sources ->
+                                ClaimSelection.withProofOnlyClaims(
+                                        model,
+                                        new SourceIndex(sources, model.type().getClassLoader())));
     }
 
     /// Waits for the outcome. Returns empty if the task keeps running after it should have stopped.

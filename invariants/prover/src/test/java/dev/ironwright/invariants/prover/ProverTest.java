@@ -61,6 +61,53 @@ class ProverTest {
     }
 
     @Test
+    void initialStateThatIsWrongOnlyWithTwentyHostsGivesATrace() {
+        var source = edited(TOKEN_RING, "at.index() == 0", "at.index() % 19 == 0");
+        var outcome = assertInstanceOf(ProofOutcome.Violated.class, prove(source).outcome());
+        assertEquals(20, outcome.search().instance().hosts().size());
+        assertEquals("OneHolder holds initially", outcome.obligation().description());
+    }
+
+    @Test
+    void stepThatIsWrongOnlyInADistantHostGivesATrace() {
+        var outcome =
+                assertInstanceOf(
+                        ProofOutcome.Violated.class, prove(withNodeThatKeepsToken(30)).outcome());
+        assertEquals(50, outcome.search().instance().hosts().size());
+    }
+
+    @Test
+    void assumptionsListTheDeclaredFaults() {
+        var source =
+                edited(
+                        TOKEN_RING,
+                        "Network.UNORDERED)",
+                        "Network.UNORDERED).faults(new Faults().drops(bounds.nodes() - 1)"
+                                + ".crashes(Node.class, 1, _ -> new Node(false)))");
+        assertEquals(
+                List.of(
+                        "The network is unordered.",
+                        "Each node may crash, and restart in a state that its crash function"
+                                + " returns, any number of times.",
+                        "Packets may be dropped any number of times, unless the budget is 0.",
+                        "No integer overflows."),
+                prove(source).assumptions().stream()
+                        .filter(it -> !it.startsWith("The bounds"))
+                        .toList());
+    }
+
+    @Test
+    void sumIsReportedWithASupportedAlternative() {
+        var source =
+                edited(
+                        TOKEN_RING,
+                        "if (!self.holds)",
+                        "if (at.role().stream().mapToInt(_ -> 1).sum() == 0)");
+        var outcome = assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome());
+        assertTrue(outcome.remedy().orElse("").contains("count()"), outcome::toString);
+    }
+
+    @Test
     void missingLemmaGivesACounterexampleToInduction() {
         var outcome =
                 assertInstanceOf(
@@ -192,7 +239,7 @@ class ProverTest {
                         ProofRequest.DEFAULT,
                         control,
                         task -> {
-                            if (task.contains("preserves")) {
+                            if (task.matches("trying to prove that .* preserves .*")) {
                                 control.stop();
                             }
                         });

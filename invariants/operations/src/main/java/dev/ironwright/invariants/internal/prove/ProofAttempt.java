@@ -26,6 +26,9 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
     ///     maximum that the request names
     public ProofAttempt {
         var claimNames = safetyClaimNames(loadedModel.model());
+        if (claimNames.isEmpty() || !claimNames.containsAll(request.propertyNames())) {
+            claimNames = safetyClaimNames(Prover.modelWithProofOnlyClaims(loadedModel));
+        }
         if (claimNames.isEmpty()) {
             throw new IllegalArgumentException(
                     loadedModel.name()

@@ -219,17 +219,28 @@ public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
     private static String describeUndecided(ProofOutcome.Undecided undecided) {
         return switch (undecided.cause()) {
             case SOLVER ->
-                    "the solver could not prove %s. The claims may be false at other bounds, or"
-                                    .formatted(
-                                            undecided
-                                                    .obligation()
-                                                    .map(it -> "that " + it.description())
-                                                    .orElse("the claims"))
-                            + " need more lemmas. Try infer at larger bounds, or another --seed.";
+                    "the solver could not prove %s. %s"
+                            .formatted(
+                                    undecided
+                                            .obligation()
+                                            .map(it -> "that " + it.description())
+                                            .orElse("the claims"),
+                                    adviceFor(undecided));
             case TIME_LIMIT ->
                     "the time limit expired, so nothing was proved. Increase --max-time.";
             case CANCELLED -> "the proof was cancelled, so nothing was proved.";
         };
+    }
+
+    private static String adviceFor(ProofOutcome.Undecided undecided) {
+        boolean concernsInitialStates =
+                undecided.obligation().filter(it -> it.actionName().isEmpty()).isPresent();
+        return concernsInitialStates
+                ? "This may be false at other bounds, and lemmas cannot help. Search at the bounds"
+                        + " that you suspect with --set NAME=VALUE."
+                : "The claims may be false at other bounds, or need more lemmas. Search at the"
+                        + " bounds that you suspect with --set NAME=VALUE, run infer at larger"
+                        + " bounds, or try another --seed.";
     }
 
     private static String boundsPhrase(Instance instance) {

@@ -67,6 +67,12 @@ public record LibraryCall(String owner, String name, List<Value> arguments) {
     }
 
     UnsupportedConstructException unsupported() {
-        return new UnsupportedConstructException("the method " + owner + "." + name);
+        boolean isSum = owner.endsWith("Stream") && (name.equals("sum") || name.equals("reduce"));
+        return new UnsupportedConstructException(
+                "the method " + owner + "." + name,
+                isSum
+                        ? "To count elements, use size() or filter(...).count(). Keep any other"
+                                + " total in a field that the actions update."
+                        : null);
     }
 }

@@ -11,6 +11,7 @@ import dev.ironwright.invariants.prover.value.Value.Marker;
 import dev.ironwright.protocols.Message;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -28,6 +29,29 @@ public final class EnvironmentSteps {
     /// Returns the name of the step in which a host of the named role crashes.
     public static String crashStepName(String roleName) {
         return "(" + roleName + " crash)";
+    }
+
+    /// Returns a sentence for each kind of fault that the setup allows for some bounds.
+    public static List<String> describeFaults(TransitionSystem system) {
+        var faults = system.layout().faults();
+        var conditionsByFault = new LinkedHashMap<String, Term>();
+        for (var role : system.layout().roles()) {
+            conditionsByFault.put(
+                    "Each "
+                            + Role.nameOf(role.stateClass())
+                            + " may crash, and restart in a state that its crash function returns,",
+                    faults.allowsCrashesOf(role.stateClass()));
+        }
+        conditionsByFault.put("Packets may be dropped", faults.allowsDrops());
+        conditionsByFault.put("Packets may be duplicated", faults.allowsDuplicates());
+        conditionsByFault.put("The network may be partitioned", faults.allowsPartitions());
+        return conditionsByFault.entrySet().stream()
+                .filter(fault -> !fault.getValue().isFalse())
+                .map(fault ->
+                        fault.getKey()
+                                + " any number of times"
+                                + (fault.getValue().isTrue() ? "." : ", unless the budget is 0."))
+                .toList();
     }
 
     /// Returns the successor function of each step that some bounds allow, by name.

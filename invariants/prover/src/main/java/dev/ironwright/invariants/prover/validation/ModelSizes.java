@@ -120,13 +120,27 @@ public final class ModelSizes {
                 .flatMap(name ->
                         LARGE_SIZES.stream()
                                 .flatMap(size -> tryInstantiate(resized(name, size)))
-                                .filter(sized ->
-                                        (long) sized.instance.actions().size()
-                                                        * Math.max(1, sized.instance.hosts().size())
-                                                <= MAX_ACTION_INSTANCES)
+                                .filter(ModelSizes::hasFewActions)
                                 .limit(1))
                 .limit(MAX_LARGE_INSTANCES)
                 .toList();
+    }
+
+    /// Returns instances in which one bound takes each of the given sizes above its own, for as
+    /// long as the instance has few actions.
+    public List<SizedInstance> enlarged(List<Integer> ascendingSizes) {
+        return resizableNames().stream()
+                .flatMap(name ->
+                        ascendingSizes.stream()
+                                .filter(size -> size > sizeOf(name))
+                                .flatMap(size -> tryInstantiate(resized(name, size)))
+                                .takeWhile(ModelSizes::hasFewActions))
+                .toList();
+    }
+
+    private static boolean hasFewActions(SizedInstance sized) {
+        return (long) sized.instance.actions().size() * Math.max(1, sized.instance.hosts().size())
+                <= MAX_ACTION_INSTANCES;
     }
 
     /// Returns the base instance, followed by those that differ a little in one bound.
