@@ -3,17 +3,20 @@ package dev.ironwright.invariants;
 import com.google.common.collect.Comparators;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.PartialOrderUse;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Storage;
 import dev.ironwright.explorer.Storage.Identity;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.search.SearchContext;
 import dev.ironwright.explorer.search.StateObserver;
+import dev.ironwright.explorer.symmetry.SymmetrySampling;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.invariants.estimate.UnboundedFieldDetector;
@@ -32,6 +35,9 @@ import java.util.function.BiFunction;
 /// 3. without symmetry again, if the declared symmetry turns out to be invalid.
 ///
 /// Searches 1 and 3 may use partial-order reduction (see `PartialOrderStrategy`).
+///
+/// With `--symmetry on`, a small search whose symmetry was only sampled is confirmed by a search
+/// without symmetry.
 final class SymmetryStrategy {
 
     private final Instance instance;
@@ -164,8 +170,63 @@ final class SymmetryStrategy {
     private Report searchWithSymmetry() {
         var report = runSearch(requestedPlan.withSymmetry(Plan.Symmetry.ON));
         return asymmetryError(report).isEmpty()
-                ? report
+                ? confirmIfSampled(report)
                 : report.withSymmetry(new SymmetryUse(false, "The declared symmetry is wrong."));
+    }
+
+    /// Repeats a small search without the reduction if its verdict relies on a sample. This costs
+    /// less than comparing every step under every permutation. If a limit ends the repetition,
+    /// the report remains marked as sampled.
+    private Report confirmIfSampled(Report reducedReport) {
+        if (!reducedReport.symmetry().sampled()
+                || requestedPlan.optimizations() != Optimizations.ON
+                || reducedReport.census().distinct() >= SymmetrySampling.MAX_STATES_TO_CONFIRM
+                || !finishedWithoutCounterexample(reducedReport)) {
+            return reducedReport;
+        }
+        var storage = requestedPlan.storage();
+        var unreducedPlan =
+                requestedPlan
+                        .withSymmetry(Plan.Symmetry.OFF)
+                        .withPartialOrder(Plan.PartialOrder.OFF)
+                        .withMaxStates(SymmetrySampling.CONFIRMATION_STATE_LIMIT)
+                        .withStorage(
+                                new Storage(
+                                        storage.identity(),
+                                        storage.memory(),
+                                        storage.room(),
+                                        Optional.empty()));
+        var unreducedReport =
+                searchOnce(withRemainingTime(unreducedPlan), (_, _) -> StateObserver.NONE);
+        var timedReport = reducedReport.withAddedTime(unreducedReport.census().elapsed());
+        if (unreducedReport.verdict() instanceof Verdict.HoldsWithin
+                && !finishedWithoutCounterexample(unreducedReport)) {
+            return timedReport;
+        }
+        if (!unreducedReport.verdict().equals(reducedReport.verdict())) {
+            return unreducedReport
+                    .withAddedTime(reducedReport.census().elapsed())
+                    .withSymmetry(
+                            new SymmetryUse(
+                                    false,
+                                    "The declared symmetry is wrong: the search with symmetry"
+                                        + " reduction gave another verdict, so the unreduced search"
+                                        + " is reported."));
+        }
+        return timedReport.withSymmetry(
+                new SymmetryUse(
+                        true,
+                        "The symmetry was only sampled, so a search of all %,d states without the reduction confirmed the verdict."
+                                .formatted(unreducedReport.census().distinct())));
+    }
+
+    /// Returns true if the search covered all states up to the depth limit and found no error.
+    private static boolean finishedWithoutCounterexample(Report report) {
+        return switch (report.verdict()) {
+            case Verdict.Holds _, Verdict.Unreached _ -> true;
+            case Verdict.HoldsWithin(var limit, var _, var _) -> limit == Verdict.Limit.DEPTH;
+            default -> false;
+        };
     }
 
     /// Runs a search and returns its report. Saturation and partial-order reduction can call
@@ -223,6 +284,11 @@ final class SymmetryStrategy {
     }
 
     private Report searchOnce(Plan timedPlan) {
+        return searchOnce(timedPlan, observerFactory);
+    }
+
+    private Report searchOnce(
+            Plan timedPlan, BiFunction<Tables, Plan, StateObserver> searchObserverFactory) {
         var tables = new Tables(instance, requestedPlan.optimizations());
         return Explorer.explore(
                 new SearchContext(
@@ -231,7 +297,7 @@ final class SymmetryStrategy {
                         timedPlan,
                         control,
                         this::forwardProgress,
-                        observerFactory.apply(tables, timedPlan)));
+                        searchObserverFactory.apply(tables, timedPlan)));
     }
 
     /// Forwards a progress event to the listener. End-of-search events are dropped, because

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Selects the directly evaluated steps and claims that are compared with their permutations.
 ///
@@ -25,6 +26,12 @@ import java.util.stream.IntStream;
 /// more than the reduction saves. Each [Sampler] selects everything at first, and then a random
 /// sample whose rate falls to a constant.
 public final class SymmetrySampling {
+
+    /// A sampled search with fewer states is confirmed by a search without the reduction.
+    public static final int MAX_STATES_TO_CONFIRM = 1 << 14;
+
+    /// The state limit of the confirming search, which always suffices for five hosts.
+    public static final int CONFIRMATION_STATE_LIMIT = 1 << 21;
 
     /// The largest group whose permutations are all tried at first, instead of its generators.
     private static final int MAX_ENUMERATED_GROUP_ORDER = 48;
@@ -51,6 +58,7 @@ public final class SymmetrySampling {
             new AtomicReference<>(Optional.empty());
 
     private volatile long unreachedCheckLimit = Long.MAX_VALUE;
+    private volatile boolean hasUncheckedClaimImages;
 
     /// A permutation that applies to model values.
     ///
@@ -196,6 +204,22 @@ public final class SymmetrySampling {
         unreachedCheckLimit = limit;
     }
 
+    /// Records whether some images of cached claim evaluations remain unchecked.
+    public void setHasUncheckedClaimImages(boolean hasUncheckedImages) {
+        hasUncheckedClaimImages = hasUncheckedImages;
+    }
+
+    public boolean hasUncheckedClaimImages() {
+        return hasUncheckedClaimImages;
+    }
+
+    /// Returns true if every direct evaluation was checked under every permutation. The workers
+    /// must be paused.
+    public boolean coversAllDirectEvaluations() {
+        return Stream.concat(stateSamplers.stream(), claimSamplers.stream())
+                .allMatch(sampler -> sampler.isComplete || sampler.candidateCount == 0);
+    }
+
     /// Records an asymmetry that a worker has found, for [#throwIfAsymmetric].
     public void recordMismatch(MistakeException mismatch) {
         firstMismatch.updateAndGet(earlier -> earlier.or(() -> Optional.of(mismatch)));
@@ -215,17 +239,20 @@ public final class SymmetrySampling {
         if (stateSamplers.isEmpty()) {
             return Optional.empty();
         }
-        if (stateSamplers.stream().allMatch(sampler -> sampler.isComplete)
-                && claimSamplers.stream().allMatch(sampler -> sampler.isComplete)) {
+        if (coversAllDirectEvaluations()) {
             return Optional.of(
                     "All directly evaluated steps and claims were checked under every"
                             + " permutation.");
         }
+        var sampleText = "the steps of " + describeShare(stateSamplers) + " states";
         return Optional.of(
-                ("Directly evaluated steps and claims were only sampled: the steps of %s states"
-                                + " and %s claim evaluations were checked, under some"
-                                + " permutations.")
-                        .formatted(describeShare(stateSamplers), describeShare(claimSamplers)));
+                "Directly evaluated %s were checked, under some permutations."
+                        .formatted(
+                                claimSamplers.isEmpty()
+                                        ? "steps were only sampled: " + sampleText
+                                        : "steps and claims were only sampled: %s and %s claim evaluations"
+                                                .formatted(
+                                                        sampleText, describeShare(claimSamplers))));
     }
 
     private static String describeShare(Collection<Sampler> samplers) {

@@ -94,10 +94,8 @@ public final class AllRows {
     }
 
     /// Verifies that crashes treat interchangeable hosts and values alike.
-    void checkCrashSymmetry(List<Equivariance.Exchange> swaps) {
-        if (environmentTable != null) {
-            environmentTable.crashOutcomes().checkSymmetry(swaps);
-        }
+    boolean checkCrashSymmetry(List<Equivariance.Exchange> swaps) {
+        return environmentTable == null || environmentTable.crashOutcomes().checkSymmetry(swaps);
     }
 
     int maxRowsPerState() {

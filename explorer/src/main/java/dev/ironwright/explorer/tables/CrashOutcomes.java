@@ -91,15 +91,18 @@ final class CrashOutcomes {
 
     /// Verifies that crashes treat interchangeable hosts and values alike.
     ///
+    /// @return true if all images of the crashes were checked too
     /// @throws dev.ironwright.protocols.model.MistakeException if a crash is not symmetric
-    void checkSymmetry(List<Equivariance.Exchange> swaps) {
+    boolean checkSymmetry(List<Equivariance.Exchange> swaps) {
         assert Thread.holdsLock(transitionTables);
         int maxCheckCount = uncheckedCrashes.size() + MAX_UNREACHED_CHECKS;
         for (int i = 0; i < maxCheckCount && !uncheckedCrashes.isEmpty(); i++) {
             var crash = uncheckedCrashes.remove();
             swaps.forEach(swap -> checkSymmetryOf(crash, swap));
         }
+        boolean isComplete = uncheckedCrashes.isEmpty();
         uncheckedCrashes.clear();
+        return isComplete;
     }
 
     /// Checks that a host crash is symmetric: applying `swap` and then crashing must give the

@@ -46,6 +46,7 @@ public final class Equivariance {
     private final InboxSymmetryCheck inboxFilterCheck;
     private final GhostSymmetryCheck ghostCheck;
     private int unreachedCheckCount;
+    private boolean hasDiscardedImages;
     private long unreachedCheckLimit = MAX_UNREACHED_CHECKS;
 
     /// A generator of the symmetry group, which swaps two hosts or values.
@@ -85,6 +86,11 @@ public final class Equivariance {
                         .count();
     }
 
+    /// Returns true if a limit left permuted ghost updates or crashes unchecked.
+    public boolean hasDiscardedImages() {
+        return hasDiscardedImages;
+    }
+
     /// Limits the total number of unreached cells to check. The others wait for a higher limit.
     /// A search with checkpoints must not call this, because its journal replays the checks.
     public void limitUnreachedChecks(long limit) {
@@ -111,8 +117,8 @@ public final class Equivariance {
             unreachedCheckCount++;
             checkUnderAllSwaps(uncheckedPermutedResults.remove());
         }
-        ghostCheck.checkNewUpdates();
-        transitionTables.rowTable().checkCrashSymmetry(swaps);
+        hasDiscardedImages |= !ghostCheck.checkNewUpdates();
+        hasDiscardedImages |= !transitionTables.rowTable().checkCrashSymmetry(swaps);
     }
 
     private void checkUnderAllSwaps(LocalCell actionResult) {

@@ -52,14 +52,17 @@ final class GhostSymmetryCheck {
                         Objects.requireNonNull(permutedEventsByEffect.get(encodedEffect))));
     }
 
-    void checkNewUpdates() {
+    /// Checks the new updates, and returns true if all of their images were checked too.
+    boolean checkNewUpdates() {
         assert Thread.holdsLock(transitionTables);
         int maxCheckCount = uncheckedUpdates.size() + MAX_UNREACHED_CHECKS;
         for (int i = 0; i < maxCheckCount && !uncheckedUpdates.isEmpty(); i++) {
             var update = uncheckedUpdates.remove();
             swaps.forEach(swap -> checkUpdate(update, swap));
         }
+        boolean isComplete = uncheckedUpdates.isEmpty();
         uncheckedUpdates.clear();
+        return isComplete;
     }
 
     private void checkUpdate(GhostUpdate update, Equivariance.Exchange swap) {

@@ -92,6 +92,13 @@ public final class ClaimSymmetryCheck {
         }
     }
 
+    /// Returns true if the limit has left images of recorded evaluations unchecked.
+    public boolean hasUncheckedImages() {
+        return swappedEvaluations.stream()
+                .map(it -> new ClaimBinding(it.claim(), it.witnessCandidates()))
+                .anyMatch(binding -> !checkedBindings.contains(binding));
+    }
+
     /// Checks that the domain of each claim parameter is closed under the symmetry: swapping
     /// interchangeable hosts or values must yield another value of the domain.
     private void checkDomainsAreSymmetric() {

@@ -226,6 +226,7 @@ class DirectSymmetryTest {
         assertEquals(new Verdict.Holds(), report.verdict());
         assertEquals(44_293, report.census().distinct());
         assertTrue(report.symmetry().why().contains("only sampled"), report.symmetry()::why);
+        assertTrue(report.symmetry().sampled());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.ironwright.explorer.internal.algorithm;
 
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.explorer.internal.trace.PathBuilder;
 import dev.ironwright.explorer.internal.trace.PredecessorLookup;
@@ -11,6 +12,7 @@ import dev.ironwright.explorer.search.SymmetryWorker;
 import dev.ironwright.explorer.store.StateTree;
 import dev.ironwright.explorer.store.VisitedSet;
 import dev.ironwright.explorer.symmetry.Symmetry;
+import dev.ironwright.explorer.symmetry.SymmetrySampling;
 import dev.ironwright.explorer.tables.Equivariance;
 import dev.ironwright.explorer.tables.Tables;
 
@@ -120,7 +122,13 @@ final class SymmetryReduction implements StateReduction {
 
     @Override
     public void finishVerification(long stateCount) {
-        if (stateCount < SMALL_SEARCH_STATES) {
+        // Following the images cannot complete a sample, and costs more than the confirmation.
+        boolean isLeftToConfirmation =
+                transitionTables.optimizations() == Optimizations.ON
+                        && !symmetry.sampling().coversAllDirectEvaluations()
+                        && stateCount * Symmetry.groupOrder(transitionTables.instance().setup())
+                                < SymmetrySampling.CONFIRMATION_STATE_LIMIT;
+        if (stateCount < SMALL_SEARCH_STATES && !isLeftToConfirmation) {
             limitUnreachedChecks(Long.MAX_VALUE);
             verifyAssumptions();
         }
@@ -152,6 +160,9 @@ final class SymmetryReduction implements StateReduction {
                 uncheckedStepCount == 0
                         ? "including all of their permutations."
                         : "but %,d permuted steps were not checked.".formatted(uncheckedStepCount);
+        var sampling = symmetry.sampling();
+        boolean hasOtherUncheckedImages =
+                sampling.hasUncheckedClaimImages() || equivarianceChecker.hasDiscardedImages();
         return new SymmetryUse(
                 true,
                 "%,d steps were checked for symmetry in the %s, %s"
@@ -159,6 +170,13 @@ final class SymmetryReduction implements StateReduction {
                                         equivarianceChecker.comparedCount(),
                                         symmetry.words(),
                                         permutationsClause)
-                        + symmetry.sampling().describeSample().map(it -> " " + it).orElse(""));
+                        + (hasOtherUncheckedImages
+                                ? " Some permuted claims, ghost updates or crashes were not"
+                                        + " checked."
+                                : "")
+                        + sampling.describeSample().map(it -> " " + it).orElse(""),
+                uncheckedStepCount > 0
+                        || hasOtherUncheckedImages
+                        || !sampling.coversAllDirectEvaluations());
     }
 }

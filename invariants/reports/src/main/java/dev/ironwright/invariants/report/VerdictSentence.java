@@ -35,20 +35,26 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                 headline.severity(), headline.openingWords(), headline.text() + qualifications());
     }
 
-    /// Returns the verdict in one sentence.
+    /// Returns the verdict in one sentence, and a second if it relies on a sampled symmetry.
     public Sentence headline() {
         return switch (report.verdict()) {
             case Verdict.Holds() ->
                     Sentence.good(
                             "Holds: ",
-                            "all " + describeStateCount() + " " + describeSatisfiedClaims() + ".");
+                            "all "
+                                    + describeStateCount()
+                                    + " "
+                                    + describeSatisfiedClaims()
+                                    + "."
+                                    + sampledSymmetryNote());
             case Verdict.HoldsWithin holdsWithin ->
                     Sentence.caution(
                             "No violation ",
                             describeCoverage(holdsWithin)
                                     + "; "
                                     + describeStopReason(holdsWithin.limit())
-                                    + ".");
+                                    + "."
+                                    + sampledSymmetryNote());
             case Verdict.Violated violation ->
                     Sentence.bad(
                             "Violated: ",
@@ -77,7 +83,7 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                     new Sentence(
                             startsFromTrace ? Severity.CAUTION : Severity.BAD,
                             "Not reached: ",
-                            describeUnreachedGoals(unreachedGoals));
+                            describeUnreachedGoals(unreachedGoals) + sampledSymmetryNote());
             case Verdict.Failed(var error, var _) -> Sentence.bad("Error: ", error.what() + ".");
         };
     }
@@ -131,7 +137,9 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                         "No other violation in the "
                                 + describeStateCount()
                                 + "."
-                                + (hasUnreachedGoals ? "" : pruningNote())));
+                                + (hasUnreachedGoals
+                                        ? ""
+                                        : sampledSymmetryNote() + pruningNote())));
     }
 
     /// Returns a clause that explains why a limit left a claim undecided.
@@ -192,6 +200,13 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                 + (startsFromTrace ? " reachable from the given trace" : "")
                 + " within the bounds"
                 + ModelDescriptions.constraintsPhrase(constraintNames);
+    }
+
+    private String sampledSymmetryNote() {
+        return report.symmetry().sampled()
+                ? " This relies on the declared symmetry, which was only sampled; use --symmetry"
+                        + " off to verify the result fully."
+                : "";
     }
 
     private String pruningNote() {

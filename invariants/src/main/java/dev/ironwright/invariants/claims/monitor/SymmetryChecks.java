@@ -6,6 +6,7 @@ import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.invariants.claims.ClaimSymmetryCheck;
 import dev.ironwright.invariants.claims.cache.CachedClaimChecker;
 import dev.ironwright.invariants.claims.refinement.RefinementChecker;
+import dev.ironwright.invariants.claims.refinement.RefinementSymmetryCheck;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,7 +17,7 @@ final class SymmetryChecks {
 
     private final SymmetrySampling sampling;
     private final List<CheckedClaim> checkedClaims;
-    private final List<Runnable> refinementChecks;
+    private final List<RefinementSymmetryCheck> refinementChecks;
 
     private record CheckedClaim(CachedClaimChecker claimTable, ClaimSymmetryCheck check) {}
 
@@ -59,5 +60,9 @@ final class SymmetryChecks {
         checkedClaims.forEach(
                 claim -> claim.check.checkRecordedEvaluations(sampling.unreachedCheckLimit()));
         refinementChecks.forEach(Runnable::run);
+        sampling.setHasUncheckedClaimImages(
+                checkedClaims.stream().anyMatch(claim -> claim.check.hasUncheckedImages())
+                        || refinementChecks.stream()
+                                .anyMatch(RefinementSymmetryCheck::hasUncheckedImages));
     }
 }

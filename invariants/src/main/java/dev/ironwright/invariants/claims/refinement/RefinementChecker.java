@@ -92,7 +92,7 @@ public final class RefinementChecker {
     }
 
     /// Starts recording evaluations, and returns a task that checks them for symmetry.
-    public Runnable startSymmetryCheck(List<Exchange> symmetrySwaps) {
+    public RefinementSymmetryCheck startSymmetryCheck(List<Exchange> symmetrySwaps) {
         var symmetryCheck =
                 new RefinementSymmetryCheck(transitionTables, this, abstraction, symmetrySwaps);
         abstraction.setCacheMissListener(symmetryCheck::recordState);

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /// have equal abstractions afterwards, and a step must be allowed exactly if its permutation
 /// is.
 
-final class RefinementSymmetryCheck implements Runnable {
+public final class RefinementSymmetryCheck implements Runnable {
 
     /// The maximum number of states and steps to check beyond those that the search visited.
     private static final int MAX_EXTRA_CHECKS = 500;
@@ -39,6 +39,7 @@ final class RefinementSymmetryCheck implements Runnable {
     private final Queue<int[]> abstractedStates = new ConcurrentLinkedQueue<>();
     private final Queue<CheckedStep> checkedSteps = new ArrayDeque<>();
     private int extraCheckCount;
+    private boolean hasUncheckedImages;
 
     private record PermutationKey(Exchange swap, int abstractStateId) {}
 
@@ -92,7 +93,13 @@ final class RefinementSymmetryCheck implements Runnable {
             remainingVisitedCount--;
             symmetryCheck.accept(queue.remove());
         }
+        hasUncheckedImages |= !queue.isEmpty();
         queue.clear();
+    }
+
+    /// Returns true if the limit has left permuted states or steps unchecked.
+    public boolean hasUncheckedImages() {
+        return hasUncheckedImages;
     }
 
     private int[] permutedState(int[] state, Exchange swap) {

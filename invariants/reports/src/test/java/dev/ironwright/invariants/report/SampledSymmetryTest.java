@@ -1,0 +1,121 @@
+package dev.ironwright.invariants.report;
+
+import static dev.ironwright.protocols.Values.append;
+import static dev.ironwright.protocols.Values.range;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.Checker;
+import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.model.Model;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/// Tests the verdicts of searches that verify the declared symmetry only on a sample.
+class SampledSymmetryTest {
+
+    private static final Plan REDUCED = Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON).withWorkers(1);
+
+    enum Letter {
+        A,
+        B,
+        C
+    }
+
+    /// @param spoilingWord the only word that can be spoiled, which breaks the symmetry
+    record Bounds(@Default("9") int length, @Default("none") String spoilingWord) {}
+
+    record Word(List<Letter> letters, List<Integer> constants, boolean isSpoiled) {}
+
+    /// Spells every word up to a length.
+    static final class Words implements Protocol<Bounds> {
+        @Override
+        public Setup setup(Bounds bounds) {
+            return new Setup()
+                    .shared(new Word(List.of(), range(1000, 1020), false))
+                    .symmetric(List.of(Letter.values()))
+                    .mayStop();
+        }
+
+        record Spell(Letter letter, Bounds bounds) implements SharedAction<Word> {
+            @Override
+            public Outcome<Word> step(Word word) {
+                if (word.letters.size() == bounds.length) {
+                    return skip("is complete");
+                }
+                var letters = append(word.letters, letter);
+                return to(
+                        new Word(
+                                letters,
+                                word.constants,
+                                letters.toString().equals(bounds.spoilingWord)));
+            }
+        }
+
+        record Unspoiled(Word word) implements Invariant {
+            @Override
+            public boolean holds() {
+                return !word.isSpoiled;
+            }
+        }
+    }
+
+    private static Report check(Bounds bounds, Plan plan) {
+        return Checker.check(Model.of(Words.class).within(bounds), plan, new Control(), _ -> {});
+    }
+
+    private static boolean headlineMentionsSample(Report report) {
+        var headline = new VerdictSentence(report).headline().toString();
+        return headline.contains("only sampled") && headline.contains("--symmetry off");
+    }
+
+    @Tag("integration")
+    @Test
+    void rareLateAsymmetryDoesNotHideAViolationInASmallSearch() {
+        var bounds = new Bounds(9, "[C, B, C, A, A, B, C, B, A]");
+        for (var plan : List.of(REDUCED, REDUCED.withMaxDepth(10))) {
+            var report = check(bounds, plan);
+            assertEquals(
+                    10,
+                    assertInstanceOf(Verdict.Violated.class, report.verdict()).trace().length());
+            assertTrue(
+                    report.symmetry().why().contains("symmetry is wrong"), report.symmetry()::why);
+        }
+    }
+
+    @Tag("integration")
+    @Test
+    void smallSampledSearchIsConfirmedAndKeepsItsReducedCount() {
+        var report = check(new Bounds(9, "none"), REDUCED);
+        assertEquals(new Verdict.Holds(), report.verdict());
+        assertEquals(4_926, report.census().distinct());
+        assertTrue(report.symmetry().why().contains("all 29,524 states"), report.symmetry()::why);
+        assertFalse(headlineMentionsSample(report));
+    }
+
+    @Tag("integration")
+    @Test
+    void verdictOfALargeSampledSearchSaysThatItReliesOnTheSymmetry() {
+        var report = check(new Bounds(11, "none"), REDUCED);
+        assertEquals(new Verdict.Holds(), report.verdict());
+        assertTrue(headlineMentionsSample(report));
+    }
+
+    @Test
+    void asymmetryErrorOmitsLongComponentsThatDoNotDiffer() {
+        var verdict = check(new Bounds(2, "[A]"), REDUCED).verdict();
+        var message = assertInstanceOf(Verdict.Failed.class, verdict).mistake().what();
+        assertTrue(message.contains("constants=…, isSpoiled=true"), message);
+        assertFalse(message.contains("1020"), message);
+    }
+}
