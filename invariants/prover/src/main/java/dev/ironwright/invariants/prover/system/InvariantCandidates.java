@@ -179,24 +179,28 @@ public final class InvariantCandidates {
                                             SymbolicCollection.constantsOf(valueClass)::contains));
         } else {
             addForDomain(path, domainNames, values);
-            var components =
-                    valueClass.isRecord()
-                            ? Records.components(valueClass)
-                            : List.<RecordComponent>of();
-            for (int i = 0; i < components.size(); i++) {
-                var component = components.get(i);
-                var parameter =
-                        new Parameter(
-                                component.getName(),
-                                component.getGenericType(),
-                                Optional.ofNullable(component.getAnnotation(In.class))
-                                        .map(In::value));
-                addForValues(
-                        parameter.type(),
-                        StatePaths.field(path, parameter.name()),
-                        parameter.domainNames(),
-                        fieldOf(values, i));
+            if (valueClass.isRecord()) {
+                addForComponents(Records.components(valueClass), path, values);
             }
+        }
+    }
+
+    private void addForComponents(
+            List<RecordComponent> components,
+            String path,
+            Function<SymbolicState, SymbolicCollection> values) {
+        for (int i = 0; i < components.size(); i++) {
+            var component = components.get(i);
+            var parameter =
+                    new Parameter(
+                            component.getName(),
+                            component.getGenericType(),
+                            Optional.ofNullable(component.getAnnotation(In.class)).map(In::value));
+            addForValues(
+                    parameter.type(),
+                    StatePaths.field(path, parameter.name()),
+                    parameter.domainNames(),
+                    fieldOf(values, i));
         }
     }
 
