@@ -83,6 +83,35 @@ public final class FixedTuple {
                 : evaluateAndCache(prefixId, stateVector);
     }
 
+    /// Returns true if [#answerWithoutCache] is supported and the cache has rarely been useful.
+    ///
+    /// @param answerCount the number of calls of [#answer] so far
+    public boolean shouldBypassCache(int answerCount) {
+        return bindings.stream().noneMatch(VariableValue.PacketValue.class::isInstance)
+                && (transitionTables.optimizations().isEager()
+                        || 2 * cachedResults.size() > answerCount);
+    }
+
+    /// Like [#answer], but neither stores the result nor locks the tables.
+    public int answerWithoutCache(int[] stateVector) {
+        var componentValues = new ArrayList<Object>(bindings.size());
+        for (var binding : bindings) {
+            componentValues.add(
+                    switch (binding) {
+                        case VariableValue.ConstantValue(var value) -> value;
+                        case VariableValue.StateDependentValue(var observedPart) ->
+                                observedPart.valueInState(
+                                        stateVector, stateVector, transitionTables);
+                        case VariableValue.PacketValue _ ->
+                                throw new IllegalStateException(
+                                        "a tuple with packets needs the cache");
+                    });
+        }
+        var claim = evaluator.instantiateClaim(componentValues);
+        return evaluator.invokeClaimMethod(
+                claim, "", () -> predicateEvaluation.answer(claim, true));
+    }
+
     private int evaluateAndCache(int prefixId, int[] stateVector) {
         synchronized (transitionTables) {
             int cachedValue = cachedResults.get(prefixId, 0);

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.liveness;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 
 import dev.ironwright.explorer.search.WorkerPool;
@@ -22,6 +23,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /// Decides a liveness claim by searching the complete state graph for a fair lasso, in parallel
 /// for each binding of the claim's variables.
@@ -29,6 +31,9 @@ final class LassoDecider {
 
     private static final int PREMISE_BIT = 1;
     private static final int CONCLUSION_BIT = 2;
+
+    /// The number of states in which a binding is evaluated before its cache is judged.
+    private static final int CACHE_TRIAL_STATES = 1 << 12;
 
     private final StateGraph stateGraph;
     private final FixedTuples bindingEnumerator;
@@ -49,13 +54,17 @@ final class LassoDecider {
         var searchPlan = stateGraph.limits().searchPlan();
         try (var workerPool = new WorkerPool(stateGraph.transitionTables(), searchPlan, () -> {})) {
             for (var bindingBatch : Lists.partition(bindings, searchPlan.workers())) {
-                var searchTasks =
-                        bindingBatch.stream()
-                                .<Callable<LassoSearchResult>>map(binding ->
-                                        () ->
-                                                searchForLasso(
-                                                        claimType, binding, fairnessAssumptions))
-                                .toList();
+                var searchTasks = new ArrayList<Callable<LassoSearchResult>>();
+                for (var binding : bindingBatch) {
+                    // Workers that have no binding of their own share the evaluation.
+                    Supplier<byte[]> predicates =
+                            bindingBatch.size() == 1
+                                    ? Suppliers.ofInstance(evaluateInParallel(binding, workerPool))
+                                    : () -> evaluateInAllStates(binding);
+                    searchTasks.add(() ->
+                            searchForLasso(
+                                    claimType, binding, predicates.get(), fairnessAssumptions));
+                }
                 for (var searchResult : workerPool.runAll(searchTasks)) {
                     hasPendingObligation |= searchResult.hasPendingObligation;
                     if (searchResult.lasso.isPresent()) {
@@ -106,8 +115,11 @@ final class LassoDecider {
             Optional<LassoSearch.FoundLasso> lasso) {}
 
     private LassoSearchResult searchForLasso(
-            ClaimType claimType, FixedTuple binding, List<Fairness> fairnessAssumptions) {
-        var pattern = violationPattern(claimType, binding);
+            ClaimType claimType,
+            FixedTuple binding,
+            byte[] predicatesByState,
+            List<Fairness> fairnessAssumptions) {
+        var pattern = violationPattern(claimType, predicatesByState);
         boolean hasPendingObligation =
                 !pattern.triggerStates().isEmpty() && !pattern.acceptingStates().isEmpty();
         return new LassoSearchResult(
@@ -153,15 +165,59 @@ final class LassoDecider {
         return chain.links().stream().anyMatch(Link::in);
     }
 
-    private ViolationPattern violationPattern(ClaimType claimType, FixedTuple binding) {
+    private byte[] evaluateInAllStates(FixedTuple binding) {
+        var predicatesByState = new byte[stateGraph.size()];
+        evaluateInRange(binding, predicatesByState, 0, stateGraph.size());
+        return predicatesByState;
+    }
+
+    private byte[] evaluateInParallel(FixedTuple binding, WorkerPool workerPool) {
+        var predicatesByState = new byte[stateGraph.size()];
+        int sliceSize = Math.ceilDiv(stateGraph.size(), stateGraph.limits().searchPlan().workers());
+        var tasks = new ArrayList<Callable<byte[]>>();
+        for (int start = 0; start < stateGraph.size(); start += sliceSize) {
+            int from = start;
+            tasks.add(() -> {
+                evaluateInRange(
+                        binding,
+                        predicatesByState,
+                        from,
+                        Math.min(stateGraph.size(), from + sliceSize));
+                return predicatesByState;
+            });
+        }
+        var _ = workerPool.runAll(tasks);
+        return predicatesByState;
+    }
+
+    /// Stores the result of [#evaluatePredicates] for each state from `fromIndex` (inclusive) to
+    /// `toIndex` (exclusive).
+    private void evaluateInRange(
+            FixedTuple binding, byte[] predicatesByState, int fromIndex, int toIndex) {
+        var tables = stateGraph.transitionTables();
+        int trialStateCount = tables.optimizations().threshold(CACHE_TRIAL_STATES, 1);
+        var state = new int[tables.width()];
+        boolean bypassesCache = false;
+        for (int stateIndex = fromIndex; stateIndex < toIndex; stateIndex++) {
+            if (stateIndex - fromIndex == trialStateCount) {
+                bypassesCache = binding.shouldBypassCache(trialStateCount);
+            }
+            stateGraph.loadState(stateIndex, state);
+            predicatesByState[stateIndex] =
+                    (byte)
+                            (bypassesCache
+                                    ? binding.answerWithoutCache(state)
+                                    : binding.answer(state));
+        }
+    }
+
+    private ViolationPattern violationPattern(ClaimType claimType, byte[] predicatesByState) {
         boolean isTriggeredOnlyInitially = claimType.is(Eventually.class);
         boolean isEventuallyAlways = claimType.is(EventuallyAlways.class);
         var triggerStates = new BitSet(stateGraph.size());
         var conclusionFalseStates = new BitSet(stateGraph.size());
-        var state = new int[stateGraph.transitionTables().width()];
         for (int stateIndex = 0; stateIndex < stateGraph.size(); stateIndex++) {
-            stateGraph.loadState(stateIndex, state);
-            int predicateBits = binding.answer(state);
+            int predicateBits = predicatesByState[stateIndex];
             boolean conclusionHolds = (predicateBits & CONCLUSION_BIT) != 0;
             conclusionFalseStates.set(stateIndex, !conclusionHolds);
             boolean premiseHolds =

@@ -26,7 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Compares the graph that the safety search records with the graph of a second exploration.
+/// Compares the graph that the safety search records with the graph of a second, uncached
+/// exploration.
 class SearchRecorderTest {
 
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(2).withDeadlock(false);
@@ -39,7 +40,7 @@ class SearchRecorderTest {
         for (int i = 0; i < 12; i++) {
             var instance = randomInstance(Seeds.of(i));
             var plan = PLAN.withOptimizations(optimizations);
-            var tables = new Tables(instance, optimizations);
+            var tables = new Tables(instance, Optimizations.UNCACHED);
             var explored =
                     new StateGraph(
                                     tables,
