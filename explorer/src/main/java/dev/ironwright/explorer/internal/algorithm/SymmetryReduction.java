@@ -163,8 +163,7 @@ final class SymmetryReduction implements StateReduction {
         var sampling = symmetry.sampling();
         boolean hasOtherUncheckedImages =
                 sampling.hasUncheckedClaimImages() || equivarianceChecker.hasDiscardedImages();
-        return new SymmetryUse(
-                true,
+        var description =
                 "%,d steps were checked for symmetry in the %s, %s"
                                 .formatted(
                                         equivarianceChecker.comparedCount(),
@@ -174,9 +173,11 @@ final class SymmetryReduction implements StateReduction {
                                 ? " Some permuted claims, ghost updates or crashes were not"
                                         + " checked."
                                 : "")
-                        + sampling.describeSample().map(it -> " " + it).orElse(""),
+                        + sampling.describeSample().map(it -> " " + it).orElse("");
+        boolean isSampled =
                 uncheckedStepCount > 0
                         || hasOtherUncheckedImages
-                        || !sampling.coversAllDirectEvaluations());
+                        || !sampling.coversAllDirectEvaluations();
+        return isSampled ? SymmetryUse.ofSample(description) : new SymmetryUse(true, description);
     }
 }
