@@ -181,7 +181,9 @@ public final class StableHash {
                                                             ? type.getSuperclass()
                                                             : type)
                                                     .getTypeName(),
-                                    "Build collections with the operations of Values, or copy them with List.copyOf, Set.copyOf or Map.copyOf; use a list in place of an array.")
+                                    "Build collections with the operations of Values, or copy them"
+                                        + " with List.copyOf, Set.copyOf or Map.copyOf; use a list"
+                                        + " in place of an array.")
                             : new Mistake(
                                     Mistake.Kind.IDENTITY_EQUALS,
                                     Mistake.Site.of(type),

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.prover.solver;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Global;
 import com.microsoft.z3.Z3Exception;
@@ -45,7 +46,7 @@ final class Z3 {
             } finally {
                 // The context must stay open for as long as the other thread may use it.
                 interrupter.interrupt();
-                com.google.common.util.concurrent.Uninterruptibles.joinUninterruptibly(interrupter);
+                Uninterruptibles.joinUninterruptibly(interrupter);
             }
         } catch (Z3Exception e) {
             if (shouldStop.getAsBoolean()) {
