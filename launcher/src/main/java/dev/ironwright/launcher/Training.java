@@ -5,7 +5,7 @@ import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.Checker;
+import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.protocols.loader.Loader;
 
 import java.util.List;
@@ -48,8 +48,8 @@ public final class Training {
                         .within(Map.of("maxBallot", "1"), Optional.empty());
         var plan =
                 Plan.DEFAULT.withSymmetry(Plan.Symmetry.ON).withOptimizations(Optimizations.DIRECT);
-        return Checker.check(instance, plan, new Control(), Progress.Listener.SILENT).verdict()
-                instanceof Verdict.Holds;
+        var result = new ModelCheck(instance, plan).run(new Control(), Progress.Listener.SILENT);
+        return result.report().verdict() instanceof Verdict.Holds;
     }
 
     private static int runCheck(String... options) {
