@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableMap;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
@@ -28,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Tests the report of each outcome of a proof of [Turnstile], without running the prover.
@@ -42,8 +43,9 @@ class ProofDocumentTest {
         assertReportContains(
                 new ProofOutcome.Proved(),
                 "Proved: NeverJammed holds in all executions with limit >= 0, under the listed"
-                        + " assumptions. The proof does not cover 1 other claim.",
-                "Not covered by this proof: WithinCapacity: not requested",
+                        + " assumptions. The proof does not cover 2 other claims.",
+                "Not covered by this proof: NeverEmpty: false in a sampled state WithinCapacity:"
+                        + " not requested",
                 "Assumptions: Integers do not overflow.",
                 "the Z3 solver",
                 "120 comparisons, at limit=3; limit=40");
@@ -93,9 +95,16 @@ class ProofDocumentTest {
                         Cause.SOLVER,
                         Optional.of(OBLIGATION),
                         List.of(Turnstile.withLimit(2), Turnstile.withLimit(3))),
-                "No counterexample was found at these bounds: limit=2 limit=3",
+                "Short searches found no counterexample at these bounds: limit=2 limit=3",
                 "Unknown: the solver could not prove that Enter preserves WithinCapacity.",
                 "--set NAME=VALUE");
+    }
+
+    @Test
+    void failedProofNamesTheLemmasThatItDropped() {
+        var outcome = new ProofOutcome.Undecided(Cause.SOLVER, Optional.of(OBLIGATION), List.of());
+
+        assertReportContains(outcome, "could not use: NeverEmpty: false in a sampled state To see");
     }
 
     @Test
@@ -164,7 +173,11 @@ class ProofDocumentTest {
                 new ProofReport(
                         outcome,
                         outcome instanceof ProofOutcome.Proved ? List.of("NeverJammed") : List.of(),
-                        Map.of("WithinCapacity", "not requested"),
+                        ImmutableMap.of(
+                                "NeverEmpty",
+                                "false in a sampled state",
+                                "WithinCapacity",
+                                "not requested"),
                         List.of("limit >= 0"),
                         List.of("Integers do not overflow."),
                         List.of(),

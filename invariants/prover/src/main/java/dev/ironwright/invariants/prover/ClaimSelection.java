@@ -15,6 +15,7 @@ import dev.ironwright.protocols.model.Model;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// The claims that a proof must establish, and those that it may use as lemmas.
 ///
@@ -23,6 +24,13 @@ import java.util.Map;
 /// @param omittedClaims the reason why each remaining claim is not attempted, by name
 record ClaimSelection(
         List<ClaimType> requiredClaims, List<ClaimType> lemmas, Map<String, String> omittedClaims) {
+
+    private static final String NOT_REQUESTED = "not requested";
+    private static final String GOAL = "a reachability goal";
+    private static final String LIVENESS = "a liveness claim";
+
+    /// The reasons for which a claim is not attempted.
+    static final Set<String> OMISSION_REASONS = Set.of(NOT_REQUESTED, GOAL, LIVENESS);
 
     /// Adds the claims marked [ProofOnly], except those that are nested in another protocol.
     static Model withProofOnlyClaims(Model model, SourceIndex sources) {
@@ -88,8 +96,8 @@ record ClaimSelection(
 
     private static String reasonToOmit(ClaimType claim) {
         if (SymbolicClaim.isSafetyClaim(claim)) {
-            return "not requested";
+            return NOT_REQUESTED;
         }
-        return claim.is(Reachable.class) ? "a reachability goal" : "a liveness claim";
+        return claim.is(Reachable.class) ? GOAL : LIVENESS;
     }
 }

@@ -1,9 +1,14 @@
 package dev.ironwright.invariants.prover;
 
+import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.explorer.WalkPlan;
+import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
+import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.Checker;
+import dev.ironwright.invariants.Monitors;
 import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.InductionRequest;
@@ -41,6 +46,8 @@ final class CounterexampleSearch {
     private static final int MAX_LARGE_INSTANCES = 9;
     private static final long MAX_LARGE_STATES = 20_000;
     private static final Duration LARGE_SEARCH_TIME = Duration.ofSeconds(2);
+    private static final WalkPlan WALK_PLAN =
+            new WalkPlan(0, 200, 100, false, WalkPlan.Choice.GUIDED);
 
     private final ModelSizes modelSizes;
     private final List<Instance> searchedInstances = new ArrayList<>();
@@ -132,12 +139,26 @@ final class CounterexampleSearch {
 
     private Optional<Report> findViolation(Instance instance, Plan plan, List<ClaimType> claims) {
         var claimNames = enabledNames(instance, claims.stream().map(ClaimType::name));
+        var report = Checker.check(instance.claiming(claimNames), plan, budget.control(), _ -> {});
         return Optional.of(
-                        Checker.check(
-                                instance.claiming(claimNames), plan, budget.control(), _ -> {}))
+                        report.verdict() instanceof Verdict.HoldsWithin
+                                ? withRandomWalks(report)
+                                : report)
                 .filter(search ->
                         search.verdict() instanceof Verdict.Violated
                                 || search.verdict() instanceof Verdict.Failed);
+    }
+
+    /// Continues an incomplete search with random walks, which reach deeper states.
+    private Report withRandomWalks(Report incompleteSearch) {
+        var tables = new Tables(incompleteSearch.instance());
+        var walks =
+                new RandomWalkSimulator(tables, Monitors.of(tables), WALK_PLAN)
+                        .run(budget.control(), shorter(LARGE_SEARCH_TIME), _ -> {});
+        // The order tells reports that the counterexample may not be a shortest one.
+        return incompleteSearch
+                .withVerdict(walks.verdict())
+                .withPlan(incompleteSearch.plan().withOrder(Order.DEPTH_FIRST));
     }
 
     private Plan searchPlan() {

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.prover;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 
 import java.time.Duration;
 import java.util.List;
@@ -56,6 +57,12 @@ public record ProofReport(
         parameters = List.copyOf(parameters);
         assumptions = List.copyOf(assumptions);
         generatedInvariants = List.copyOf(generatedInvariants);
+    }
+
+    /// Returns the omitted claims that the proof tried to use as lemmas, with the reasons.
+    public Map<String, String> droppedLemmas() {
+        return Maps.filterValues(
+                omittedClaims, reason -> !ClaimSelection.OMISSION_REASONS.contains(reason));
     }
 
     public boolean isProved() {

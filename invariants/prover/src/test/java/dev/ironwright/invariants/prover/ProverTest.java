@@ -69,6 +69,35 @@ class ProverTest {
     }
 
     @Test
+    void bugThatIsTooDeepForTheShortSearchesIsFoundByRandomWalks() {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+
+                public class Lamps implements Protocol<Lamps.Bounds> {
+                    record Bounds(@Default("2") @Range(min = 1) int lamps) {}
+                    record Lamp(boolean lit) {}
+
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Lamp.class, bounds.lamps(), at -> Outcome.to(new Lamp(false)));
+                    }
+                    record Light() implements HostAction<Lamp> {
+                        public Outcome<Lamp> step(Lamp self, Local at) {
+                            return self.lit ? skip("is lit") : to(new Lamp(true));
+                        }
+                    }
+                    record FewAreLit(Hosts<Lamp> lamps) implements Invariant {
+                        public boolean holds() { return lamps.states().filter(Lamp::lit).count() < 15; }
+                    }
+                }
+                """;
+        var search =
+                assertInstanceOf(ProofOutcome.Violated.class, prove(source).outcome()).search();
+        assertEquals(20, search.instance().hosts().size());
+        assertFalse(search.findsShortest());
+    }
+
+    @Test
     void stepThatIsWrongOnlyInADistantHostGivesATrace() {
         var outcome =
                 assertInstanceOf(

@@ -41,8 +41,12 @@ public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
                 addOpenObligation(obligation, out);
                 addCounterexampleToInduction(obligation, induction, out);
                 warnAboutExceededMaximums(induction.instance(), out);
+                addDroppedLemmas(out);
             }
-            case ProofOutcome.Undecided undecided -> addUndecided(undecided, out);
+            case ProofOutcome.Undecided undecided -> {
+                addUndecided(undecided, out);
+                addDroppedLemmas(out);
+            }
             case ProofOutcome.Unsupported _ ->
                     unsupportedLocation()
                             .map(span -> span.file().lines().get(span.firstLine() - 1).strip())
@@ -106,6 +110,15 @@ public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
                         TextFormat.formatDuration(statistics.elapsed())));
     }
 
+    private void addDroppedLemmas(DocumentBuilder out) {
+        var droppedLemmas = proofReport.droppedLemmas();
+        if (!droppedLemmas.isEmpty()) {
+            out.addHeading("Lemmas that the proof could not use");
+            droppedLemmas.forEach((lemmaName, reason) -> out.addText(lemmaName + ": " + reason));
+            out.addText("To see why one fails, prove it with --property.");
+        }
+    }
+
     private static void addOpenObligation(OpenObligation obligation, DocumentBuilder out) {
         out.addText(Severity.BAD, 1, "Could not prove that " + obligation.description() + ".");
     }
@@ -154,7 +167,7 @@ public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
                             .distinct()
                             .toList();
             out.addText(
-                    "No counterexample was found"
+                    "Short searches found no counterexample"
                             + (searchedBounds.isEmpty() ? "." : " at these bounds:"));
             searchedBounds.forEach(out::addDetail);
         }
@@ -169,7 +182,10 @@ public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
                             "Not inductive: ",
                             "there is a counterexample to induction%s. The claims may still be"
                                             .formatted(boundsPhrase(induction.instance()))
-                                    + " true. Add lemmas, such as those that infer finds.");
+                                    + (proofReport.droppedLemmas().isEmpty()
+                                            ? " true. Add lemmas, such as those that infer finds."
+                                            : " true. First fix the lemmas that the proof could not"
+                                                    + " use."));
             case ProofOutcome.Undecided undecided ->
                     Sentence.caution("Unknown: ", describeUndecided(undecided));
             case ProofOutcome.Unsupported(var construct, var fileName, int line, var remedy) ->
