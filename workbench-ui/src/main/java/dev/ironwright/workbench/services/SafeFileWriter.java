@@ -6,9 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Objects;
+import java.util.UUID;
 
-/// Replaces files through a temporary copy, so that a full disk or a crash leaves the original
-/// intact. New files, and files in read-only folders, are written directly.
+/// Writes files through a temporary copy, so that a reader never sees a partial file, and a full
+/// disk or a crash leaves the original intact. Files in read-only folders, and the missing targets
+/// of symbolic links, are written directly.
 public final class SafeFileWriter {
 
     private SafeFileWriter() {}
@@ -16,30 +18,29 @@ public final class SafeFileWriter {
     /// Writes a file, creating missing parent folders. Symbolic links are followed, not
     /// replaced.
     public static void write(Path file, byte[] bytes) throws IOException {
-        if (!Files.exists(file)) {
-            Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
-            Files.write(file, bytes);
-            return;
-        }
-        var realPath = file.toRealPath();
-        if (!Files.isRegularFile(realPath) || !Files.isWritable(realPath)) {
+        boolean exists = Files.exists(file);
+        var target = exists ? file.toRealPath() : file.toAbsolutePath();
+        if (exists && !(Files.isRegularFile(target) && Files.isWritable(target))) {
             throw new AccessDeniedException(file.toString(), null, "not a writable file");
         }
-        var folder = Objects.requireNonNull(realPath.getParent());
-        if (!Files.isWritable(folder)) {
-            Files.write(realPath, bytes);
+        var folder = Files.createDirectories(Objects.requireNonNull(target.getParent()));
+        if (!Files.isWritable(folder) || Files.isSymbolicLink(target)) {
+            Files.write(target, bytes);
             return;
         }
-        var tempFile = Files.createTempFile(folder, "." + realPath.getFileName(), ".tmp");
+        // Files.createTempFile would make a new file readable only by its owner.
+        var tempFile = folder.resolve("." + UUID.randomUUID() + ".tmp");
         try {
-            // The copy has the permissions of the file that it will replace.
-            Files.copy(
-                    realPath,
-                    tempFile,
-                    StandardCopyOption.REPLACE_EXISTING,
-                    StandardCopyOption.COPY_ATTRIBUTES);
+            if (exists) {
+                // The copy has the permissions of the file that it will replace.
+                Files.copy(target, tempFile, StandardCopyOption.COPY_ATTRIBUTES);
+            }
             Files.write(tempFile, bytes);
-            Files.move(tempFile, realPath, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(
+                    tempFile,
+                    target,
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(tempFile);
         }
