@@ -40,7 +40,7 @@ public final class StateWalker implements FactTable {
     private final List<Object> facts = new ArrayList<>();
     private final Map<Object, Integer> idsByFact = new HashMap<>();
     private final Map<Long, int[]> factIdsBySlotValue = new HashMap<>();
-    private boolean modelCodeFailed;
+    private @Nullable Mistake firstError;
 
     /// A reachable state, linked to the state from which it was reached.
     public static final class StateNode {
@@ -119,15 +119,20 @@ public final class StateWalker implements FactTable {
             return Optional.of(
                     HangGuard.invokeModelCode(
                             () -> Mistake.Site.of(instance().model().type(), "step"), modelCode));
-        } catch (MistakeException _) {
-            modelCodeFailed = true;
+        } catch (MistakeException e) {
+            firstError = Objects.requireNonNullElse(firstError, e.mistake());
             return Optional.empty();
         }
     }
 
     /// Returns whether model code failed in a visited state, so that successors may be missing.
     public boolean modelCodeFailed() {
-        return modelCodeFailed;
+        return firstError != null;
+    }
+
+    /// Returns the first error of model code in a visited state.
+    Optional<Mistake> firstError() {
+        return Optional.ofNullable(firstError);
     }
 
     public long fingerprint(StateNode state) {
