@@ -28,6 +28,7 @@ public final class Formula {
     private final Operator operator;
     private final List<Formula> operands;
     private final BitSet factIds;
+    private final int threshold;
     private final int hash;
 
     /// The kind of a formula.
@@ -37,22 +38,26 @@ public final class Formula {
         NOT,
         AND,
         OR,
+        /// At least [Formula#threshold] operands hold. A repeated operand counts each time.
+        AT_LEAST,
         /// The step stays within the domains, and the operand holds after it.
         NEXT,
         ESCAPES
     }
 
-    private Formula(Operator operator, List<Formula> operands, BitSet factIds) {
+    private Formula(Operator operator, List<Formula> operands, BitSet factIds, int threshold) {
+        this.threshold = threshold;
         this.operator = operator;
         this.operands = operands;
         this.factIds = factIds;
         hash =
                 Integer.rotateLeft(
-                        0x9E3779B1 * Objects.hash(operator.name(), operands, factIds), 15);
+                        0x9E3779B1 * (Objects.hash(operator.name(), operands, factIds) + threshold),
+                        15);
     }
 
     private static Formula intern(Operator operator, List<Formula> operands) {
-        return INTERNER.intern(new Formula(operator, operands, NO_FACTS));
+        return INTERNER.intern(new Formula(operator, operands, NO_FACTS, 0));
     }
 
     public static Formula of(boolean value) {
@@ -68,7 +73,8 @@ public final class Formula {
     public static Formula anyFactOf(BitSet factIds) {
         return factIds.isEmpty()
                 ? FALSE
-                : INTERNER.intern(new Formula(Operator.ANY, List.of(), (BitSet) factIds.clone()));
+                : INTERNER.intern(
+                        new Formula(Operator.ANY, List.of(), (BitSet) factIds.clone(), 0));
     }
 
     public static Formula not(Formula operand) {
@@ -94,6 +100,22 @@ public final class Formula {
 
     public static Formula or(List<Formula> operands) {
         return combine(Operator.OR, operands, FALSE, TRUE);
+    }
+
+    /// Returns the condition that at least `count` of the operands hold.
+    public static Formula atLeast(int count, List<Formula> operands) {
+        var undecided = operands.stream().filter(it -> it != TRUE && it != FALSE).toList();
+        long threshold = count - operands.stream().filter(it -> it == TRUE).count();
+        if (threshold <= 0 || threshold > undecided.size()) {
+            return of(threshold <= 0);
+        }
+        if (threshold == 1) {
+            return or(undecided);
+        }
+        return threshold == undecided.size()
+                ? and(undecided)
+                : INTERNER.intern(
+                        new Formula(Operator.AT_LEAST, undecided, NO_FACTS, (int) threshold));
     }
 
     private static Formula combine(
@@ -154,6 +176,11 @@ public final class Formula {
         return factIds.stream();
     }
 
+    /// Returns how many operands of an [Operator#AT_LEAST] formula must hold.
+    public int threshold() {
+        return threshold;
+    }
+
     public boolean isFalse() {
         return this == FALSE;
     }
@@ -172,6 +199,9 @@ public final class Formula {
             case NOT -> !operands.getFirst().holds(factsBefore, factsAfter);
             case AND -> !hasOperandWithValue(false, factsBefore, factsAfter);
             case OR -> hasOperandWithValue(true, factsBefore, factsAfter);
+            case AT_LEAST ->
+                    operands.stream().filter(it -> it.holds(factsBefore, factsAfter)).count()
+                            >= threshold;
             case NEXT -> factsAfter != null && operands.getFirst().holds(factsAfter);
             case ESCAPES -> factsAfter == null;
         };
@@ -193,6 +223,7 @@ public final class Formula {
                 || other instanceof Formula otherFormula
                         && hash == otherFormula.hash
                         && operator == otherFormula.operator
+                        && threshold == otherFormula.threshold
                         && operands.equals(otherFormula.operands)
                         && factIds.equals(otherFormula.factIds);
     }

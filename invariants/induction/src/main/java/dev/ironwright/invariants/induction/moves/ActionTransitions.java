@@ -7,8 +7,6 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.explorer.tables.InboxActions;
-import dev.ironwright.invariants.induction.domain.InductionException;
-import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.protocols.Action;
@@ -31,7 +29,6 @@ import dev.ironwright.protocols.model.Records;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -67,45 +64,15 @@ final class ActionTransitions {
         return accessedSlots.stream()
                 .mapToDouble(space::domainSize)
                 .reduce(
-                        Math.scalb(
-                                1.0,
-                                inboxPackets().map(it -> it.packetFactIds().length()).orElse(0)),
+                        InboxEvaluator.of(space, action, hostIndex)
+                                .map(InboxEvaluator::evaluationCount)
+                                .orElse(1.0),
                         (a, b) -> a * b);
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private Optional<PacketGroup> inboxPackets() {
-        if (!(action.action() instanceof ReadInbox inboxReader)) {
-            return Optional.empty();
-        }
-        var messageType = action.type().message().orElseThrow();
-        var hostId = space.instance().hosts().get(hostIndex);
-        var packetGroup =
-                PacketGroup.addressedTo(
-                        space,
-                        hostId,
-                        it ->
-                                messageType.isInstance(it)
-                                        && (action.type().hasSharedComponent()
-                                                || inboxReader.reads(it)));
-        if (packetGroup.packetFactIds().length() > PacketGroup.MAX_ENUMERATED_PACKETS) {
-            throw new InductionException(
-                    ("action %s reads the inbox of %s, which has %d possible packets, but"
-                                    + " induction can enumerate the subsets of at most %d. Choose"
-                                    + " smaller bounds, reject impossible messages in their"
-                                    + " constructors, or receive packets one at a time.")
-                            .formatted(
-                                    action.type().name(),
-                                    hostId,
-                                    packetGroup.packetFactIds().length(),
-                                    PacketGroup.MAX_ENUMERATED_PACKETS));
-        }
-        return Optional.of(packetGroup);
     }
 
     /// @param onSend is called for each packet before its fact is looked up
     void generateTransitions(Consumer<Packet<?>> onSend, Consumer<LocalTransition> transitionSink) {
-        var inbox = inboxPackets();
+        var inbox = InboxEvaluator.of(space, action, hostIndex);
         var enablingCondition = environmentGuard();
         var factIdsBySlot =
                 accessedSlots.stream()
@@ -122,26 +89,11 @@ final class ActionTransitions {
                         .forEach(transitionSink);
                 continue;
             }
-            var packetIds = inbox.get().packetFactIds();
-            var subsetsByOutcome = new LinkedHashMap<StepEvaluation, BitSet>();
-            for (int subsetMask = 0; subsetMask < 1 << packetIds.length(); subsetMask++) {
-                var evaluation =
-                        evaluateAction(
-                                factsBefore,
-                                inbox.get()
-                                        .toModelCollection(
-                                                PacketGroup.subsetPredicate(packetIds, subsetMask),
-                                                false));
-                if (!evaluation.isSkip()) {
-                    subsetsByOutcome.computeIfAbsent(evaluation, _ -> new BitSet()).set(subsetMask);
-                }
-            }
-            subsetsByOutcome.forEach((evaluation, subsetMasks) ->
+            var guards = inbox.get().guardsByResult(input -> evaluateAction(factsBefore, input));
+            guards.forEach((evaluation, inboxGuard) ->
                     toTransitions(
                                     factsBefore,
-                                    Formula.and(
-                                            enablingCondition,
-                                            Formula.fromTruthTable(packetIds, subsetMasks)),
+                                    Formula.and(enablingCondition, inboxGuard),
                                     evaluation,
                                     onSend)
                             .forEach(transitionSink));

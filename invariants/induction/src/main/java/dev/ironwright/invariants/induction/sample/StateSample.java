@@ -124,7 +124,7 @@ public final class StateSample implements FactTable {
         return violatingState.map(walker::traceTo);
     }
 
-    /// Returns the index of the first state that satisfies a formula without negation.
+    /// Returns the index of the first state that satisfies a condition on one state.
     public OptionalInt findSatisfyingState(Formula formula) {
         return statesSatisfying(formula, new HashMap<>()).stream().findFirst();
     }
@@ -150,11 +150,33 @@ public final class StateSample implements FactTable {
                         .forEach(operand ->
                                 matchingStates.and(statesSatisfying(operand, formulaCache)));
             }
-            case NOT, NEXT, ESCAPES ->
+            case NOT -> {
+                matchingStates.set(0, factIdsByState.size());
+                matchingStates.andNot(
+                        statesSatisfying(formula.operands().getFirst(), formulaCache));
+            }
+            case AT_LEAST -> matchingStates.or(statesReachingThreshold(formula, formulaCache));
+            case NEXT, ESCAPES ->
                     throw new IllegalArgumentException("unsupported: " + formula.operator());
         }
         cache.put(formula, matchingStates);
         return matchingStates;
+    }
+
+    private BitSet statesReachingThreshold(Formula formula, Map<Formula, BitSet> formulaCache) {
+        // Element i has the states in which at least i of the operands so far hold.
+        var statesByCount = new BitSet[formula.threshold() + 1];
+        Arrays.setAll(statesByCount, _ -> new BitSet());
+        statesByCount[0].set(0, factIdsByState.size());
+        for (var operand : formula.operands()) {
+            var operandStates = statesSatisfying(operand, formulaCache);
+            for (int count = formula.threshold(); count > 0; count--) {
+                var incremented = (BitSet) statesByCount[count - 1].clone();
+                incremented.and(operandStates);
+                statesByCount[count].or(incremented);
+            }
+        }
+        return statesByCount[formula.threshold()];
     }
 
     @Override

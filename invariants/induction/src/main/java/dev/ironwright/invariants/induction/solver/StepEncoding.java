@@ -315,6 +315,12 @@ final class StepEncoding {
                             encodeGate(literalsFor(operands, isAfterStep, truthValue), truthValue);
                     case OR ->
                             encodeGate(literalsFor(operands, isAfterStep, truthValue), !truthValue);
+                    case AT_LEAST ->
+                            encodeAtLeast(
+                                    truthValue
+                                            ? formula.threshold()
+                                            : operands.size() - formula.threshold() + 1,
+                                    literalsFor(operands, isAfterStep, truthValue));
                     case NEXT ->
                             encodeGate(
                                     new int[] {
@@ -347,6 +353,23 @@ final class StepEncoding {
             satProblem.addImplication(gateLiteral, Arrays.stream(operands));
         }
         return gateLiteral;
+    }
+
+    /// Returns a literal that implies at least `threshold` of the operands, using a sequential
+    /// counter. Counts from which the threshold cannot be reached are omitted.
+    private int encodeAtLeast(int threshold, int[] operands) {
+        int[] countLiterals = new int[threshold + 1];
+        Arrays.setAll(countLiterals, count -> satProblem.constantLiteral(count == 0));
+        for (int i = 0; i < operands.length; i++) {
+            int minCount = Math.max(1, threshold - (operands.length - 1 - i));
+            for (int count = Math.min(threshold, i + 1); count >= minCount; count--) {
+                int literal = satProblem.newVariable();
+                satProblem.addClause(-literal, countLiterals[count], operands[i]);
+                satProblem.addClause(-literal, countLiterals[count - 1]);
+                countLiterals[count] = literal;
+            }
+        }
+        return countLiterals[threshold];
     }
 
     private int anyFactLiteral(Formula formula, boolean isAfterStep, boolean truthValue) {
