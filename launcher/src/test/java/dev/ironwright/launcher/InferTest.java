@@ -152,7 +152,7 @@ class InferTest {
                 run.out().replaceAll("\\s+", " ").contains("(but violated at rounds=4)"), run::out);
     }
 
-    /// No lemma can say that a `Ping` exists, so the lemma against alarms is withdrawn.
+    /// No lemma can say that the number of pings is even, so the lemma against alarms is withdrawn.
     @Test
     void failedInferenceNamesTheLemmaThatWasNotPreserved() throws IOException {
         var file =
@@ -164,19 +164,23 @@ class InferTest {
                         public class Counted implements Protocol<Counted.Bounds> {
                             record Bounds() {}
                             record Node(boolean ready, boolean failed) {}
-                            record Ping() implements Message {}
+                            enum Tone { A, B, C, D, E }
+                            record Ping(Tone tone) implements Message {}
                             record Alarm() implements Message {}
                             public Setup setup(Bounds bounds) {
                                 return new Setup().hosts(Node.class, 1, _ -> Outcome.to(new Node(false, false)));
                             }
-                            record Start() implements HostAction<Node> {
+                            record Start(java.util.Set<Tone> tones) implements HostAction<Node> {
                                 public Outcome<Node> step(Node self, Local at) {
-                                    return to(new Node(true, self.failed)).send(at.self(), new Ping());
+                                    if (self.ready || tones.size() % 2 != 0) return skip("may not start");
+                                    var outcome = to(new Node(true, self.failed));
+                                    for (var tone : tones) outcome = outcome.send(at.self(), new Ping(tone));
+                                    return outcome;
                                 }
                             }
                             record Watch() implements ReadInbox<Node, Ping> {
                                 public Outcome<Node> step(Node self, Inbox<Ping> in, Local at) {
-                                    if (!self.ready || !in.isEmpty()) return skip("is content");
+                                    if (!self.ready || in.size() % 2 == 0) return skip("is content");
                                     return to(self).send(at.self(), new Alarm());
                                 }
                             }

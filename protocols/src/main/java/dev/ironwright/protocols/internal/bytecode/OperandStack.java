@@ -128,7 +128,8 @@ public final class OperandStack {
         return List.copyOf(first.subList(0, length));
     }
 
-    private static List<Operand> slots(List<VerificationTypeInfo> types) {
+    /// Returns one operand for each slot that the types of a stack map frame occupy.
+    public static List<Operand> slots(List<VerificationTypeInfo> types) {
         var slots = new ArrayList<Operand>();
         for (var type : types) {
             slots.add(

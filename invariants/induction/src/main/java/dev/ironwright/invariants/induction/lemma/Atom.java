@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.induction.lemma;
 
+import dev.ironwright.protocols.HostId;
+
 /// A comparison that a lemma can require to be true or false.
 ///
 /// @param testTerm a Boolean term
@@ -7,6 +9,7 @@ package dev.ironwright.invariants.induction.lemma;
 /// @param expectedValue the value of the test that makes the atom true
 /// @param costIfTrue the reluctance to use the atom positively; narrow conditions cost more,
 ///   because a lemma that excludes more states is more useful
+
 record Atom(
         Term testTerm,
         Term.ExpressionText negatedText,
@@ -25,6 +28,10 @@ record Atom(
 
     Term.ExpressionText textFor(boolean truthValue) {
         return truthValue == expectedValue ? testTerm.text() : negatedText;
+    }
+
+    boolean comparesHosts() {
+        return testTerm.arguments().stream().allMatch(it -> it.hasType(HostId.class));
     }
 
     int cost(boolean truthValue) {

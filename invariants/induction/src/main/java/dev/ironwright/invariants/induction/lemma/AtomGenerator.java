@@ -182,7 +182,9 @@ final class AtomGenerator {
     /// Returns the complexity penalty for comparing two numeric terms in a candidate lemma, or
     /// -1 if the comparison is not allowed.
     private int comparisonCost(Term leftTerm, Term rightTerm) {
-        if (!leftTerm.isNumber() || !rightTerm.isNumber()) {
+        if (!leftTerm.isNumber()
+                || !rightTerm.isNumber()
+                || !traits.areComparable(leftTerm, rightTerm, allowsArithmetic)) {
             return -1;
         }
         boolean hasConstantOperand =
@@ -209,8 +211,13 @@ final class AtomGenerator {
                 && boundTerm.isNumber()
                 && boundTerm.quantifiedVariableMask() == 0
                 && (boundTerm.cost() > 0
-                        || terms.possibleValues(boundTerm).stream()
-                                .anyMatch(it -> traits.isRoleSize(asLong(it))));
+                        || boundTerm.fits(traits.numberKinds().count())
+                        || isRoleSize(boundTerm));
+    }
+
+    private boolean isRoleSize(Term boundTerm) {
+        return terms.possibleValues(boundTerm).stream()
+                .anyMatch(it -> traits.isRoleSize(asLong(it)));
     }
 
     private void addSymmetricComparisons(Term leftTerm, Term rightTerm) {
@@ -256,7 +263,8 @@ final class AtomGenerator {
 
     private static boolean isSameType(Term leftTerm, Term rightTerm) {
         return TermGenerator.isAssignable(leftTerm.type(), rightTerm)
-                && TermGenerator.isAssignable(rightTerm.type(), leftTerm);
+                && TermGenerator.isAssignable(rightTerm.type(), leftTerm)
+                && leftTerm.fits(rightTerm.kind());
     }
 
     /// Returns true if two terms may refer to hosts of the same role, or if the roles of
@@ -287,6 +295,7 @@ final class AtomGenerator {
         if (leftTerm.hasType(Collection.class)
                 && leftTerm.quantifiedVariableMask() != 0
                 && TermGenerator.isAssignable(leftTerm.typeArgument(Collection.class, 0), rightTerm)
+                && rightTerm.fits(leftTerm.kind().element())
                 && (rightTerm.usage() == Term.Usage.PLAIN && rightTerm.quantifiedVariableMask() != 0
                         || allowsArithmetic)
                 && mayShareRole(leftTerm, rightTerm)) {
@@ -314,7 +323,7 @@ final class AtomGenerator {
                 args -> asLong(args[0]) < asLong(args[1]),
                 leftTerm,
                 rightTerm);
-        if (isQuorum(leftTerm, rightTerm) && rightTerm.cost() == 0) {
+        if (isQuorum(leftTerm, rightTerm) && rightTerm.cost() == 0 && isRoleSize(rightTerm)) {
             var form = ComparisonForm.infix("{0}", "is", "is not", "a majority of {1}", 3, 2);
             addAtom(
                     form.withJavaCode("2 * {0} > {1}", "2 * {0} <= {1}"),

@@ -31,7 +31,8 @@ final class ContainerTerms {
                                     "{0}.get()",
                                     "{0}",
                                     args -> ((Optional<?>) args[0]).orElse(null))
-                            .guardedBy("{0}.isPresent()", "{0}.isEmpty()"));
+                            .guardedBy("{0}.isPresent()", "{0}.isEmpty()")
+                            .ofKind(term.kind().element()));
         }
         if (term.hasType(Collection.class)) {
             return collectionTerms(term);
@@ -43,23 +44,26 @@ final class ContainerTerms {
                             .getType();
             return List.of(
                     term.deriveTerm(
-                            keySetType,
-                            "{0}.keySet()",
-                            "{0}.keys",
-                            args -> ((Map<?, ?>) args[0]).keySet()));
+                                    keySetType,
+                                    "{0}.keySet()",
+                                    "{0}.keys",
+                                    args -> ((Map<?, ?>) args[0]).keySet())
+                            .ofKind(term.kind().keySet()));
         }
         if (term.hasType(Map.Entry.class)) {
             return List.of(
                     term.deriveTerm(
-                            term.typeArgument(Map.Entry.class, 0),
-                            "{0}.getKey()",
-                            "{0}.key",
-                            args -> ((Map.Entry<?, ?>) args[0]).getKey()),
+                                    term.typeArgument(Map.Entry.class, 0),
+                                    "{0}.getKey()",
+                                    "{0}.key",
+                                    args -> ((Map.Entry<?, ?>) args[0]).getKey())
+                            .ofKind(term.kind().key()),
                     term.deriveTerm(
-                            term.typeArgument(Map.Entry.class, 1),
-                            "{0}.getValue()",
-                            "{0}.value",
-                            args -> ((Map.Entry<?, ?>) args[0]).getValue()));
+                                    term.typeArgument(Map.Entry.class, 1),
+                                    "{0}.getValue()",
+                                    "{0}.value",
+                                    args -> ((Map.Entry<?, ?>) args[0]).getValue())
+                            .ofKind(term.kind().element()));
         }
         return List.of();
     }
@@ -67,10 +71,11 @@ final class ContainerTerms {
     private static List<Term> collectionTerms(Term term) {
         var sizeTerm =
                 term.deriveTerm(
-                        int.class,
-                        "{0}.size()",
-                        "{0}.size",
-                        args -> ((Collection<?>) args[0]).size());
+                                int.class,
+                                "{0}.size()",
+                                "{0}.size",
+                                args -> ((Collection<?>) args[0]).size())
+                        .ofKind(term.kind().key());
         if (!term.hasType(List.class) || term.quantifiedVariableMask() == 0) {
             return List.of(term.hasType(Set.class) ? sizeTerm.usedAs(Term.Usage.COUNT) : sizeTerm);
         }
@@ -89,8 +94,8 @@ final class ContainerTerms {
                         args -> elementOrNull(args[0], ((List<?>) args[0]).size() - 1));
         return List.of(
                 sizeTerm,
-                lastElementTerm.guardedBy("!{0}.isEmpty()", "{0}.isEmpty()").addCost(2),
-                firstElementTerm.guardedBy("!{0}.isEmpty()", "{0}.isEmpty()").addCost(3));
+                lastElementTerm.asListEnd().addCost(2),
+                firstElementTerm.asListEnd().addCost(3));
     }
 
     static @Nullable Object elementOrNull(Object list, long index) {

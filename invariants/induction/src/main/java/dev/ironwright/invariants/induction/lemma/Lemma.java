@@ -17,11 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// A candidate invariant: no tuple of components satisfies all of these literals.
+/// A candidate invariant: no tuple of components satisfies all of these literals, unless it
+/// also satisfies one of the existential conclusions.
 public final class Lemma {
     private final LemmaSignature signature;
     private final List<Literal> literals;
+    private final List<Existential> conclusions;
     private final Map<FactTable, Formula> violationFormulaCache = new HashMap<>();
 
     /// An atom with the value that it has in a violation.
@@ -35,7 +38,9 @@ public final class Lemma {
         }
     }
 
-    Lemma(LemmaSignature signature, List<Literal> literals) {
+    Lemma(LemmaSignature signature, List<Literal> literals, List<Existential> conclusions) {
+        assert conclusions.isEmpty() || signature.sorts().size() == 1 : "there is one subject";
+        this.conclusions = conclusions;
         this.signature = signature;
         this.literals = literals;
     }
@@ -48,11 +53,24 @@ public final class Lemma {
         return literals;
     }
 
+    List<Existential> conclusions() {
+        return conclusions;
+    }
+
+    /// Returns the comparisons, including those in the conclusions.
+    Stream<Term> tests() {
+        return Stream.concat(
+                        literals.stream(),
+                        conclusions.stream().flatMap(it -> it.conditions().stream()))
+                .map(it -> it.atom.testTerm());
+    }
+
     /// Returns a measure of complexity, in which the number of comparisons dominates.
     public int cost() {
         return 20 * signature.sorts().size()
                 + 10 * signature.elementNames().size()
-                + literals.stream().mapToInt(it -> 40 + it.atom.cost(it.truthValue)).sum();
+                + literals.stream().mapToInt(it -> 40 + it.atom.cost(it.truthValue)).sum()
+                + conclusions.stream().mapToInt(it -> 80 + it.cost()).sum();
     }
 
     /// Returns the message class, if this is the built-in lemma that no packet with such a message
@@ -64,7 +82,7 @@ public final class Lemma {
 
     /// Returns whether a helper method in this lemma has thrown an exception.
     public boolean hasEvaluationError() {
-        return literals.stream().anyMatch(literal -> literal.atom.testTerm().hasEvaluationError());
+        return tests().anyMatch(Term::hasEvaluationError);
     }
 
     /// Returns the condition that a state violates this lemma.
@@ -76,12 +94,33 @@ public final class Lemma {
                             .binding()
                             .set(VariableBinding.BOUNDS_VARIABLE_INDEX, facts.instance().bounds());
                     var axes = signature.axes(facts);
+                    if (!conclusions.isEmpty()) {
+                        return missingWitnessFormula(facts, axes.getFirst());
+                    }
                     var valueClassesByAxis =
                             IntStream.range(0, axes.size())
                                     .mapToObj(i -> equivalenceClasses(i, axes.get(i)))
                                     .toList();
                     return violationFormula(axes, valueClassesByAxis, 0);
                 });
+    }
+
+    private Formula missingWitnessFormula(FactTable facts, VariableRange subjects) {
+        var conclusionFormulas = conclusions.stream().map(it -> it.formulas(facts)).toList();
+        var subjectsByCondition = new LinkedHashMap<Formula, BitSet>();
+        for (var premiseHolds : equivalenceClasses(Existential.SUBJECT, subjects)) {
+            for (int i : premiseHolds.stream().toArray()) {
+                var conclusion =
+                        Formula.or(
+                                conclusionFormulas.stream()
+                                        .map(it -> it.apply(subjects.values().get(i)))
+                                        .toList());
+                subjectsByCondition
+                        .computeIfAbsent(Formula.not(conclusion), _ -> new BitSet())
+                        .set(i);
+            }
+        }
+        return subjects.exists(subjectsByCondition);
     }
 
     /// Partitions the values of one quantified variable into classes that the lemma cannot
@@ -101,7 +140,7 @@ public final class Lemma {
         var classesByTermValues = new LinkedHashMap<List<@Nullable Object>, BitSet>();
         for (int valueIndex = 0; valueIndex < axis.size(); valueIndex++) {
             binding.set(variableIndex, axis.values().get(valueIndex));
-            if (allHold(singleVariableLiterals)) {
+            if (allHold(singleVariableLiterals, binding)) {
                 var termValues = new ArrayList<@Nullable Object>();
                 sharedTerms.forEach(term -> termValues.add(term.evaluate(binding)));
                 classesByTermValues.computeIfAbsent(termValues, _ -> new BitSet()).set(valueIndex);
@@ -112,10 +151,10 @@ public final class Lemma {
 
     /// Returns whether all the given literals hold. Evaluates every literal, even after a
     /// false one, so that an exception from a model method in any literal is detected.
-    private boolean allHold(List<Literal> selectedLiterals) {
+    static boolean allHold(List<Literal> selectedLiterals, VariableBinding binding) {
         boolean allLiteralsHold = true;
         for (var literal : selectedLiterals) {
-            allLiteralsHold &= literal.holds(signature.binding());
+            allLiteralsHold &= literal.holds(binding);
         }
         return allLiteralsHold;
     }
@@ -136,7 +175,7 @@ public final class Lemma {
         for (var valueClass : valueClassesByAxis.get(depth)) {
             signature.binding().set(depth, axes.get(depth).values().get(valueClass.nextSetBit(0)));
             var remainingCondition =
-                    allHold(fullyBoundLiterals)
+                    allHold(fullyBoundLiterals, signature.binding())
                             ? violationFormula(axes, valueClassesByAxis, depth + 1)
                             : Formula.FALSE;
             if (!remainingCondition.isFalse()) {

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.lemma;
 
+import com.google.common.base.Verify;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 
@@ -29,17 +30,17 @@ import java.util.stream.Stream;
 /// The known states are samples of reachable states, and states that were
 /// [assumed][#assumeReachable] to be reachable. Lemmas over fewer components are preferred, then
 /// those over the facts that matter, then those over fewer elements of collections, then shorter
-/// ones.
+/// ones. If the model reads many hosts or packets at once, an existential lemma is preferred to
+/// one over three components; otherwise it is the last resort.
 public final class LemmaFinder {
     private final ModelTraits traits;
     private final LemmaLanguage language;
     private final List<StateSample> samples;
-    private final List<AssumedState> assumedStates = new ArrayList<>();
+    private final List<FactState> assumedStates = new ArrayList<>();
     private final Map<List<VariableSort>, LemmaSignature> signaturesBySorts = new HashMap<>();
     private final Map<VariableSort, List<VariableSort>> elementSortsByFactSort = new HashMap<>();
+    private final Map<VariableSort, ExistentialLemmas> existentialsBySubject = new HashMap<>();
     private final List<VariableSort> valueSorts;
-
-    private record AssumedState(FactTable facts, BitSet factIds) {}
 
     /// A fact of the state to exclude, or a value from the bounds.
     private record CandidateValue(VariableSort sort, Object value, boolean isEssential) {}
@@ -83,7 +84,7 @@ public final class LemmaFinder {
 
     /// Requires all further lemmas to hold in a state.
     public void assumeReachable(FactTable facts, BitSet state) {
-        assumedStates.add(new AssumedState(facts, state));
+        assumedStates.add(new FactState(facts, state));
     }
 
     /// Returns the simplest lemma that a state violates and no known state does.
@@ -103,29 +104,92 @@ public final class LemmaFinder {
         candidateValues.removeIf(candidateValue -> !traits.isReadableByClaims(candidateValue.sort));
         candidateValues.sort(
                 Comparator.comparing(CandidateValue::sort, VariableSort.CANONICAL_ORDER));
-        for (int variableCount = 1; variableCount <= language.maxVariables(); variableCount++) {
-            var assignmentsByPreference = new TreeMap<Long, List<List<CandidateValue>>>();
-            for (var assignment : candidateAssignments(candidateValues, variableCount)) {
-                long inessentialCount =
-                        assignment.stream()
-                                .filter(candidateValue -> !candidateValue.isEssential)
-                                .count();
-                long elementCount =
-                        assignment.stream()
-                                .filter(candidateValue ->
-                                        candidateValue.sort.nestedCollection().isPresent())
-                                .count();
-                assignmentsByPreference
-                        .computeIfAbsent(
-                                inessentialCount * (variableCount + 1) + elementCount,
-                                _ -> new ArrayList<>())
-                        .add(assignment);
+        var excludedState = new FactState(facts, state);
+        var universalValues =
+                candidateValues.stream()
+                        .filter(it ->
+                                it.sort
+                                        .nestedCollection()
+                                        .filter(NestedCollection::holdsNames)
+                                        .isEmpty())
+                        .toList();
+        int existentialRank = traits.readsManyAtOnce() ? 2 : language.allowsArithmetic() ? 3 : 0;
+        Optional<Lemma> lemma = Optional.empty();
+        for (int count = 1; count <= language.maxVariables() && lemma.isEmpty(); count++) {
+            lemma = universalLemma(facts, universalValues, count, true);
+            if (lemma.isPresent() && lemma.get().tests().anyMatch(Term::readsListEnd)) {
+                lemma =
+                        Optional.of(
+                                universalLemma(facts, universalValues, count, false)
+                                        .orElse(lemma.get()));
             }
-            for (var assignments : assignmentsByPreference.values()) {
-                var lemma = shortestLemma(facts, assignments);
-                if (lemma.isPresent()) {
-                    return lemma;
-                }
+            if (lemma.isEmpty() && count == existentialRank) {
+                lemma = existentialLemma(excludedState, candidateValues);
+            }
+        }
+        return lemma;
+    }
+
+    private Optional<Lemma> existentialLemma(FactState state, List<CandidateValue> subjects) {
+        return subjects.stream()
+                .filter(it -> it.sort.kind() != VariableSort.Kind.COPY)
+                .flatMap(subject -> existentialLemma(state, subject).stream())
+                .min(Comparator.comparingInt(Lemma::cost));
+    }
+
+    private Optional<Lemma> existentialLemma(FactState state, CandidateValue subject) {
+        var lemmas =
+                existentialsBySubject.computeIfAbsent(
+                        subject.sort,
+                        sort ->
+                                new ExistentialLemmas(
+                                        signatureFor(List.of(sort)),
+                                        traits.witnessSorts().stream()
+                                                .map(it ->
+                                                        new ExistentialCandidates(
+                                                                signatureFor(List.of(sort, it)),
+                                                                traits))
+                                                .toList()));
+        while (true) {
+            var lemma = lemmas.findLemmaExcluding(state, subject.value);
+            var refutation = lemma.flatMap(this::knownStateViolating);
+            if (refutation.isEmpty()) {
+                return lemma.filter(it ->
+                        !it.conclusions().isEmpty()
+                                && it.violationFormula(state.facts()).holds(state.factIds())
+                                && !it.hasEvaluationError());
+            }
+            Verify.verify(
+                    lemmas.recordTruthVectors(refutation.get()), "a lemma was proposed twice");
+        }
+    }
+
+    private Optional<Lemma> universalLemma(
+            FactTable facts,
+            List<CandidateValue> candidateValues,
+            int variableCount,
+            boolean allowsListEnds) {
+        var assignmentsByPreference = new TreeMap<Long, List<List<CandidateValue>>>();
+        for (var assignment : candidateAssignments(candidateValues, variableCount)) {
+            long inessentialCount =
+                    assignment.stream()
+                            .filter(candidateValue -> !candidateValue.isEssential)
+                            .count();
+            long elementCount =
+                    assignment.stream()
+                            .filter(candidateValue ->
+                                    candidateValue.sort.nestedCollection().isPresent())
+                            .count();
+            assignmentsByPreference
+                    .computeIfAbsent(
+                            inessentialCount * (variableCount + 1) + elementCount,
+                            _ -> new ArrayList<>())
+                    .add(assignment);
+        }
+        for (var assignments : assignmentsByPreference.values()) {
+            var lemma = shortestLemma(facts, assignments, allowsListEnds);
+            if (lemma.isPresent()) {
+                return lemma;
             }
         }
         return Optional.empty();
@@ -180,7 +244,8 @@ public final class LemmaFinder {
         return assignments;
     }
 
-    private Optional<Lemma> shortestLemma(FactTable facts, List<List<CandidateValue>> assignments) {
+    private Optional<Lemma> shortestLemma(
+            FactTable facts, List<List<CandidateValue>> assignments, boolean allowsListEnds) {
         Lemma bestLemma = null;
         for (var assignment : assignments) {
             var signature = signatureFor(assignment.stream().map(CandidateValue::sort).toList());
@@ -190,7 +255,11 @@ public final class LemmaFinder {
                         bestLemma == null ? Integer.MAX_VALUE : bestLemma.literals().size();
                 var lemma =
                         signature
-                                .findLemmaExcluding(facts.instance().bounds(), values, literalLimit)
+                                .findLemmaExcluding(
+                                        facts.instance().bounds(),
+                                        values,
+                                        literalLimit,
+                                        allowsListEnds)
                                 .orElse(null);
                 if (lemma == null || bestLemma != null && bestLemma.cost() <= lemma.cost()) {
                     break;
@@ -207,22 +276,30 @@ public final class LemmaFinder {
     /// Returns whether a lemma holds in all sampled or assumed states. If a state violates it,
     /// that state is recorded so that the lemma is not proposed again.
     private boolean holdsInKnownStates(Lemma lemma) {
+        var refutation = knownStateViolating(lemma);
+        refutation.ifPresent(state ->
+                lemma.signature()
+                        .recordTruthVectors(state.facts(), state.factIds().stream().toArray()));
+        return refutation.isEmpty();
+    }
+
+    private Optional<FactState> knownStateViolating(Lemma lemma) {
         for (var state : assumedStates) {
-            if (lemma.violationFormula(state.facts).holds(state.factIds)) {
-                lemma.signature().recordTruthVectors(state.facts, state.factIds.stream().toArray());
-                return false;
+            if (lemma.violationFormula(state.facts()).holds(state.factIds())) {
+                return Optional.of(state);
             }
         }
         for (var sample : samples) {
-            var violatingState = sample.findSatisfyingState(lemma.violationFormula(sample));
-            if (violatingState.isPresent()) {
-                lemma.signature()
-                        .recordTruthVectors(
-                                sample, sample.factIdsOfState(violatingState.getAsInt()).toArray());
-                return false;
+            var stateIndex = sample.findSatisfyingState(lemma.violationFormula(sample));
+            if (stateIndex.isPresent()) {
+                return Optional.of(
+                        new FactState(
+                                sample,
+                                sample.factIdsOfState(stateIndex.getAsInt())
+                                        .collect(BitSet::new, BitSet::set, BitSet::or)));
             }
         }
-        return true;
+        return Optional.empty();
     }
 
     private LemmaSignature signatureFor(List<VariableSort> sorts) {

@@ -2,12 +2,12 @@ package dev.ironwright.invariants.induction.lemma;
 
 import com.google.common.base.CaseFormat;
 
-import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Invariant;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +38,8 @@ public final class LemmaPrinter {
                     "Above", "<=", "AtMost");
     private static final Set<String> FILLER_WORDS = Set.of("a", "the", "of", "size", "message");
 
+    private final Lemma lemma;
+    private final List<ExistentialPrinter> conclusions;
     private final LemmaSignature signature;
     private final Optional<Class<?>> singleCopyMessage;
 
@@ -45,6 +47,8 @@ public final class LemmaPrinter {
     private final List<Lemma.Literal> literals;
 
     public LemmaPrinter(Lemma lemma) {
+        this.lemma = lemma;
+        conclusions = lemma.conclusions().stream().map(ExistentialPrinter::new).toList();
         signature = lemma.signature();
         singleCopyMessage = lemma.singleCopyMessageType();
         literals =
@@ -57,8 +61,7 @@ public final class LemmaPrinter {
     /// first, because they select the hosts and packets to which the rest of the lemma
     /// applies.
     private static int printOrder(Lemma.Literal literal) {
-        if (literal.atom().testTerm().arguments().stream()
-                .allMatch(it -> it.hasType(HostId.class))) {
+        if (literal.atom().comparesHosts()) {
             return 0;
         }
         return 2 * Math.min(2, Integer.bitCount(literal.variableMask()))
@@ -83,7 +86,7 @@ public final class LemmaPrinter {
                     .formatted(singleCopyMessage.get().getSimpleName());
         }
         var packetVariableNames = variableNames(VariableSort.Kind.PACKET);
-        if (literals.isEmpty()) {
+        if (literals.isEmpty() && conclusions.isEmpty()) {
             return packetVariableNames.size() == 1
                     ? "No %s is in the network.".formatted(packetVariableNames.getFirst())
                     : "%s are never in the network together."
@@ -97,9 +100,14 @@ public final class LemmaPrinter {
         packetVariableNames.stream()
                 .filter(name -> !List.of(literalText.split("\\W+")).contains(name))
                 .forEach(name -> premises.add(name + " is in the network"));
-        literals.subList(0, literals.size() - 1)
+        literals.subList(0, literals.size() - (conclusions.isEmpty() ? 1 : 0))
                 .forEach(it -> premises.add(describeLiteral(it, true)));
-        var conclusion = describeLiteral(literals.getLast(), false);
+        var conclusion =
+                conclusions.isEmpty()
+                        ? describeLiteral(literals.getLast(), false)
+                        : conclusions.stream()
+                                .map(ExistentialPrinter::englishClause)
+                                .collect(Collectors.joining(", or "));
         var sentence =
                 premises.isEmpty()
                         ? conclusion
@@ -113,7 +121,10 @@ public final class LemmaPrinter {
         if (!quantifierRanges.isEmpty()) {
             return "For every " + String.join(" and ", quantifierRanges) + ": " + sentence + ".";
         }
-        return (premises.isEmpty() ? "Always " + sentence : capitalized(sentence)) + ".";
+        return (premises.isEmpty() && conclusions.isEmpty()
+                        ? "Always " + sentence
+                        : capitalized(sentence))
+                + ".";
     }
 
     private Term.ExpressionText collectionExpression(int variableIndex) {
@@ -149,7 +160,9 @@ public final class LemmaPrinter {
                         .map(LemmaPrinter::capitalized)
                         .toList();
         String name;
-        if (literals.isEmpty()) {
+        if (!conclusions.isEmpty()) {
+            name = existentialName();
+        } else if (literals.isEmpty()) {
             name =
                     packetVariableNames.size() == 1
                             ? "No" + packetVariableNames.getFirst()
@@ -176,6 +189,35 @@ public final class LemmaPrinter {
             uniqueName = baseName + suffix;
         }
         return uniqueName;
+    }
+
+    private String existentialName() {
+        var conclusion =
+                conclusions.stream()
+                        .map(ExistentialPrinter::namePart)
+                        .distinct()
+                        .collect(Collectors.joining("Or"));
+        if (!needsSubject()) {
+            return conclusion;
+        }
+        var subject =
+                signature.elementNames().isEmpty()
+                        ? signature.variableNames().getFirst()
+                        : collectionExpression(0).commentText();
+        return toCamelCaseName(
+                        literals.isEmpty() ? subject : describeLiteral(literals.getFirst(), true))
+                + "Implies"
+                + conclusion;
+    }
+
+    /// Returns false if the lemma only says that something exists, whatever its first component is.
+    private boolean needsSubject() {
+        return conclusions.isEmpty()
+                || !signature.elementNames().isEmpty()
+                || signature.sorts().getFirst().kind() == VariableSort.Kind.PACKET
+                || lemma.tests()
+                        .anyMatch(it ->
+                                (it.quantifiedVariableMask() & 1 << Existential.SUBJECT) != 0);
     }
 
     /// Converts the English text of a lemma to a CamelCase class name. Variables that stand
@@ -208,22 +250,31 @@ public final class LemmaPrinter {
         return name.toString().replace("Bounds", "").replaceAll("[^\\p{L}\\p{N}]", "");
     }
 
-    /// Returns the record, for a member of the protocol's class without its indentation.
-    public String recordSource(String name, JavaSourceFormatter formatter) {
-        var componentDeclarations = new ArrayList<String>();
+    private Set<String> componentDeclarations(JavaSourceFormatter formatter) {
+        var componentDeclarations = new LinkedHashSet<String>();
         for (int i = 0; i < signature.sorts().size(); i++) {
             var variableName = signature.variableNames().get(i);
-            if (signature.variableNames().indexOf(variableName) == i) {
+            if (signature.variableNames().indexOf(variableName) == i && needsSubject()) {
                 componentDeclarations.add(
                         signature.sorts().get(i).javaDeclaration(formatter, variableName));
             }
         }
-        if (literals.stream().anyMatch(it -> it.atom().testTerm().readsBounds())) {
+        conclusions.forEach(it -> it.declarations(formatter).forEach(componentDeclarations::add));
+        if (lemma.tests().anyMatch(Term::readsBounds)
+                || lemma.conclusions().stream()
+                        .flatMap(it -> it.quorum().stream())
+                        .anyMatch(it -> it.countedRole().isEmpty())) {
             var bounds =
                     Objects.requireNonNull(
                             signature.binding().get(VariableBinding.BOUNDS_VARIABLE_INDEX));
             componentDeclarations.add(formatter.typeName(bounds.getClass()) + " bounds");
         }
+        return componentDeclarations;
+    }
+
+    /// Returns the record, for a member of the protocol's class without its indentation.
+    public String recordSource(String name, JavaSourceFormatter formatter) {
+        var componentDeclarations = componentDeclarations(formatter);
         var parameterList = String.join(", ", componentDeclarations);
         var header = "record %s(%s)".formatted(name, parameterList);
         if (header.length() > MAX_LINE_LENGTH) {
@@ -252,7 +303,7 @@ public final class LemmaPrinter {
                                 ? " "
                                 : "\n        ",
                         implementsClause,
-                        withQuantifiers(javaExpression()));
+                        withQuantifiers(javaExpression(formatter)));
     }
 
     /// Wraps the source code of a condition in one `allMatch` call for each collection that
@@ -275,7 +326,7 @@ public final class LemmaPrinter {
 
     /// Returns the lemma as a Java expression: a disjunction of its negated literals. Checks
     /// such as `isPresent()` are placed before the comparisons that need them.
-    private String javaExpression() {
+    private String javaExpression(JavaSourceFormatter formatter) {
         var disjuncts = new ArrayList<String>();
         for (var literal : literals) {
             var uncheckedGuards =
@@ -299,6 +350,7 @@ public final class LemmaPrinter {
                                 : "(" + text + ")");
             }
         }
+        conclusions.forEach(it -> disjuncts.add(it.javaCode(formatter)));
         return disjuncts.isEmpty()
                 ? "false"
                 : disjuncts.stream()

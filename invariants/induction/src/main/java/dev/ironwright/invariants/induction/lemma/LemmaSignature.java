@@ -38,6 +38,7 @@ final class LemmaSignature {
     private final VariableBinding binding = new VariableBinding();
     private final LemmaLanguage language;
     private final List<Atom> atoms;
+    private final List<Term> boundTerms;
     private final List<long[]> knownVectors = new ArrayList<>();
     private final Set<ImmutableLongArray> inseparableVectors = new HashSet<>();
     private final Set<ImmutableLongArray> distinctVectors = new HashSet<>();
@@ -58,22 +59,49 @@ final class LemmaSignature {
                     earlierIndex < 0
                             ? uniqueName(sort.variableName())
                             : variableNames.get(earlierIndex));
-        }
-        for (int i = 0; i < sorts.size(); i++) {
-            var nestedCollection = sorts.get(i).nestedCollection();
+            var nestedCollection = sort.nestedCollection();
             if (nestedCollection.isPresent()) {
                 elementNames.put(
-                        i,
+                        variableNames.size() - 1,
                         uniqueName(
                                 VariableSort.toVariableName(
                                         nestedCollection.get().elementTypeName())));
             }
         }
-        atoms =
-                AtomGenerator.cheapestAtoms(
-                        new TermGenerator(sorts, variableNames, elementNames, traits, binding),
-                        traits,
-                        language);
+        var terms = new TermGenerator(sorts, variableNames, elementNames, traits, binding);
+        atoms = AtomGenerator.cheapestAtoms(terms, traits, language);
+        boundTerms =
+                terms.cheapestTerms().stream()
+                        .filter(it ->
+                                it.isNumber()
+                                        && it.quantifiedVariableMask() == 0
+                                        && it.guards().isEmpty())
+                        .toList();
+    }
+
+    List<Atom> atoms() {
+        return atoms;
+    }
+
+    /// Returns the numbers that depend only on the bounds.
+    List<Term> boundTerms() {
+        return boundTerms;
+    }
+
+    /// Returns the indices of the recorded vectors in which all the given literals hold.
+    BitSet knownVectorsSatisfying(List<Lemma.Literal> literals) {
+        var indices = new BitSet();
+        indices.set(0, knownVectors.size());
+        for (var literal : literals) {
+            int atomIndex = atoms.indexOf(literal.atom());
+            for (int i = 0; i < knownVectors.size(); i++) {
+                if (((knownVectors.get(i)[atomIndex / Long.SIZE] >>> atomIndex & 1) != 0)
+                        != literal.truthValue()) {
+                    indices.clear(i);
+                }
+            }
+        }
+        return indices;
     }
 
     private String uniqueName(String preferredName) {
@@ -210,6 +238,14 @@ final class LemmaSignature {
         return visitCount;
     }
 
+    long[] truthVector(Record bounds, List<Object> assignment) {
+        binding.set(VariableBinding.BOUNDS_VARIABLE_INDEX, bounds);
+        for (int i = 0; i < assignment.size(); i++) {
+            binding.set(i, assignment.get(i));
+        }
+        return truthVector();
+    }
+
     private long[] truthVector() {
         var truthVector = new long[Math.ceilDiv(atoms.size(), Long.SIZE)];
         for (int i = 0; i < atoms.size(); i++) {
@@ -221,12 +257,10 @@ final class LemmaSignature {
     /// Returns the shortest lemma that a tuple violates and no recorded tuple does.
     ///
     /// @param maxLiterals the number of comparisons above which a lemma is of no interest
-    Optional<Lemma> findLemmaExcluding(Record bounds, List<Object> assignment, int maxLiterals) {
-        binding.set(VariableBinding.BOUNDS_VARIABLE_INDEX, bounds);
-        for (int i = 0; i < assignment.size(); i++) {
-            binding.set(i, assignment.get(i));
-        }
-        var truthVector = truthVector();
+    /// @param allowsListEnds whether the lemma may read the first or last element of a list
+    Optional<Lemma> findLemmaExcluding(
+            Record bounds, List<Object> assignment, int maxLiterals, boolean allowsListEnds) {
+        var truthVector = truthVector(bounds, assignment);
         var vectorKey = ImmutableLongArray.copyOf(truthVector);
         if (distinctVectors.contains(vectorKey) || inseparableVectors.contains(vectorKey)) {
             return Optional.empty();
@@ -235,7 +269,9 @@ final class LemmaSignature {
         var usableAtoms = new BitSet();
         var atomCosts = new int[atoms.size()];
         for (int i = 0; i < atomCosts.length; i++) {
-            usableAtoms.set(i, !atoms.get(i).testTerm().hasEvaluationError());
+            var test = atoms.get(i).testTerm();
+            usableAtoms.set(
+                    i, !test.hasEvaluationError() && (allowsListEnds || !test.readsListEnd()));
             atomCosts[i] = atoms.get(i).cost(truthValues.get(i));
         }
         var chosenAtoms =
@@ -245,7 +281,7 @@ final class LemmaSignature {
         // That a collection is empty is better said of its owner.
         chosenAtoms =
                 chosenAtoms.filter(atomIndices -> !atomIndices.isEmpty() || elementNames.isEmpty());
-        if (chosenAtoms.isEmpty() && maxLiterals >= language.maxComparisons()) {
+        if (chosenAtoms.isEmpty() && allowsListEnds && maxLiterals >= language.maxComparisons()) {
             inseparableVectors.add(vectorKey);
         }
         return chosenAtoms.map(atomIndices ->
@@ -254,6 +290,7 @@ final class LemmaSignature {
                         atomIndices.stream()
                                 .sorted()
                                 .map(i -> new Lemma.Literal(atoms.get(i), truthValues.get(i)))
-                                .toList()));
+                                .toList(),
+                        List.of()));
     }
 }

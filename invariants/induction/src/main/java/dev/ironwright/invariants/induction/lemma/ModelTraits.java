@@ -4,15 +4,21 @@ import com.google.common.collect.Maps;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.invariants.induction.formula.FactTable;
+import dev.ironwright.invariants.induction.kind.NumberKinds;
 import dev.ironwright.invariants.induction.sample.StateSample;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.ReadHosts;
+import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Component;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.Parameter;
 import dev.ironwright.protocols.model.Records;
@@ -29,18 +35,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /// The properties of a model that determine the vocabulary of its lemmas.
 final class ModelTraits {
     private final FactTable domainFacts;
     private final JavaSourceFormatter formatter;
+    private final NumberKinds numberKinds;
+    private final List<Instance> instances;
     private final Set<String> ringRoles = new HashSet<>();
 
     /// @param domainFacts the type-correct facts of an instance
     ModelTraits(FactTable domainFacts, List<StateSample> samples, JavaSourceFormatter formatter) {
         this.domainFacts = domainFacts;
         this.formatter = formatter;
+        numberKinds = new NumberKinds(domainFacts.instance().model());
+        instances = samples.stream().map(StateSample::instance).toList();
         samples.forEach(this::findRingRoles);
     }
 
@@ -99,8 +110,98 @@ final class ModelTraits {
         return domainFacts.instance().domains().subsetElement(parameter).orElse(parameter);
     }
 
+    NumberKinds numberKinds() {
+        return numberKinds;
+    }
+
+    /// Returns whether a lemma may compare two numbers.
+    ///
+    /// @param relatesCounters whether to compare counters and sizes that the model does not,
+    ///     because they may grow in step
+    boolean areComparable(Term left, Term right, boolean relatesCounters) {
+        return left.fits(right.kind())
+                || isCountAndLimit(left, right)
+                || isCountAndLimit(right, left)
+                || relatesCounters && isCounter(left) && isCounter(right);
+    }
+
+    /// Returns whether a term is of the kind that the model passes to a method.
+    boolean isPassable(Term term, Method method, int parameterIndex) {
+        var kind =
+                numberKinds.ofParameter(
+                        method.getName(), method.getParameterCount(), parameterIndex);
+        return term.fits(kind)
+                || term.usage() == Term.Usage.COUNT && kind.isSameAs(numberKinds.count())
+                || !numberKinds.isCalled(method.getName());
+    }
+
+    private boolean isCountAndLimit(Term count, Term limit) {
+        return count.usage() == Term.Usage.COUNT
+                && (limit.usage() == Term.Usage.COUNT
+                        || limit.quantifiedVariableMask() == 0
+                        || limit.usage() != Term.Usage.INDEX && limit.fits(numberKinds.count()));
+    }
+
+    private static boolean isCounter(Term term) {
+        return term.usage() != Term.Usage.INDEX
+                && (term.kind().isCounter() || term.text().javaCode().endsWith(".size()"));
+    }
+
+    /// Returns whether two functions of the bounds agree in all sampled instances.
+    boolean alwaysAgree(ToIntFunction<Instance> one, ToIntFunction<Instance> other) {
+        return instances.stream().allMatch(it -> one.applyAsInt(it) == other.applyAsInt(it));
+    }
+
+    /// Returns whether a step or a claim reads many hosts or packets at once. Other models rarely
+    /// need a lemma that says that one exists.
+    boolean readsManyAtOnce() {
+        var model = domainFacts.instance().model();
+        return model.actions().stream()
+                        .anyMatch(it ->
+                                ReadInbox.class.isAssignableFrom(it.record())
+                                        || ReadHosts.class.isAssignableFrom(it.record()))
+                || model.claims().stream()
+                        .filter(it -> !it.is(Constraint.class))
+                        .anyMatch(claim ->
+                                claim.witness().isPresent()
+                                        || claim.components().stream()
+                                                .anyMatch(it ->
+                                                        it instanceof Component.AllHosts
+                                                                || it
+                                                                        instanceof
+                                                                        Component.AllPackets
+                                                                || it
+                                                                        instanceof
+                                                                        Component.Inboxes));
+    }
+
+    /// Returns the sorts of the hosts and packets.
+    List<VariableSort> witnessSorts() {
+        return domainFacts
+                .rangeOfMatching(it -> it instanceof At || it instanceof Packet)
+                .values()
+                .stream()
+                .map(VariableSort::of)
+                .distinct()
+                .sorted(VariableSort.CANONICAL_ORDER)
+                .toList();
+    }
+
+    VariableSort roleSort(String roleName) {
+        var role =
+                domainFacts.instance().setup().roles().stream()
+                        .filter(it -> it.name().equals(roleName))
+                        .findFirst()
+                        .orElseThrow();
+        return new VariableSort(VariableSort.Kind.HOST, role.state(), Optional.empty());
+    }
+
     int roleSize(String roleName) {
-        return domainFacts.instance().setup().roles().stream()
+        return roleSize(domainFacts.instance(), roleName);
+    }
+
+    static int roleSize(Instance instance, String roleName) {
+        return instance.setup().roles().stream()
                 .filter(role -> role.name().equals(roleName))
                 .mapToInt(role -> role.hosts())
                 .sum();

@@ -2,6 +2,8 @@ package dev.ironwright.invariants.induction.lemma;
 
 import com.google.common.reflect.TypeToken;
 
+import dev.ironwright.invariants.induction.kind.NumberKind;
+import dev.ironwright.invariants.induction.kind.NumberKinds;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Records;
 
@@ -24,12 +26,11 @@ record NestedCollection(List<Method> accessorPath, Type elementType) {
     /// An element, with the fact that contains it.
     record Element(Object ownerFact, Object value) {}
 
-    /// Returns the collections of a record. Those of hosts and enum constants are omitted, since
-    /// tests of membership say the same about them.
+    /// Returns the collections of a record.
     static List<NestedCollection> findAllIn(Class<?> ownerClass) {
         var collections = new ArrayList<NestedCollection>();
         findCollections(TypeToken.of(ownerClass), List.of(), collections);
-        collections.removeIf(it -> it.elementClass() == HostId.class || it.elementClass().isEnum());
+
         return collections;
     }
 
@@ -56,6 +57,17 @@ record NestedCollection(List<Method> accessorPath, Type elementType) {
                 }
             }
         }
+    }
+
+    /// Returns whether the elements are hosts or enum constants. Unless a lemma has an existential
+    /// conclusion, tests of membership say the same about those as a quantifier.
+    boolean holdsNames() {
+        return elementClass() == HostId.class || elementClass().isEnum();
+    }
+
+    NumberKind elementKind(NumberKinds kinds) {
+        var kind = kinds.ofMember(accessorPath.getLast().getName());
+        return elementClass() == Map.Entry.class ? kind : kind.element();
     }
 
     private Class<?> elementClass() {

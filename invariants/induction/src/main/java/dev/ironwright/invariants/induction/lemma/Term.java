@@ -4,11 +4,15 @@ import com.google.common.primitives.Primitives;
 import com.google.common.reflect.TypeToken;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 
+import dev.ironwright.invariants.induction.kind.NumberKind;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -26,6 +30,8 @@ final class Term {
     private int variableMask;
     private int cost;
     private Usage usage = Usage.PLAIN;
+    private NumberKind kind = new NumberKind();
+    private boolean readsListEnd;
     private boolean hasEvaluationError;
     private long cachedVersion = -1;
     private @Nullable Object cachedValue;
@@ -79,6 +85,7 @@ final class Term {
         for (var argument : arguments) {
             variableMask |= argument.variableMask;
             cost += argument.cost;
+            readsListEnd |= argument.readsListEnd;
             argument.guards.stream().filter(it -> !guards.contains(it)).forEach(guards::add);
         }
     }
@@ -135,6 +142,45 @@ final class Term {
     Term usedAs(Usage newUsage) {
         usage = newUsage;
         return this;
+    }
+
+    @CanIgnoreReturnValue
+    Term ofKind(NumberKind newKind) {
+        kind = newKind;
+        return this;
+    }
+
+    /// Marks this term as the first or last element of its argument.
+    @CanIgnoreReturnValue
+    Term asListEnd() {
+        readsListEnd = true;
+        return guardedBy("!{0}.isEmpty()", "{0}.isEmpty()")
+                .ofKind(arguments.getFirst().kind.element());
+    }
+
+    boolean readsListEnd() {
+        return readsListEnd;
+    }
+
+    NumberKind kind() {
+        return kind;
+    }
+
+    /// Returns false if this term is a number, or a container of numbers, of another kind.
+    boolean fits(NumberKind expectedKind) {
+        return fits(TypeToken.of(type), kind, expectedKind);
+    }
+
+    private static boolean fits(TypeToken<?> type, NumberKind kind, NumberKind expectedKind) {
+        for (var container : List.of(Collection.class, Optional.class)) {
+            if (type.isSubtypeOf(container)) {
+                return fits(
+                        type.resolveType(container.getTypeParameters()[0]),
+                        kind.element(),
+                        expectedKind.element());
+            }
+        }
+        return !type.wrap().isSubtypeOf(Number.class) || kind.isSameAs(expectedKind);
     }
 
     @Nullable Object evaluate(VariableBinding binding) {

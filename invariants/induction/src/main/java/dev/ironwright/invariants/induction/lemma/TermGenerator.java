@@ -11,6 +11,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.Parameter;
 import dev.ironwright.protocols.model.Records;
 
 import org.jspecify.annotations.Nullable;
@@ -74,16 +75,21 @@ final class TermGenerator {
             if (elementName != null) {
                 addWithDerivedTerms(
                         Term.elementVariable(
-                                binding,
-                                i,
-                                sorts.get(i).nestedCollection().orElseThrow().elementType(),
-                                elementName),
+                                        binding,
+                                        i,
+                                        sorts.get(i).nestedCollection().orElseThrow().elementType(),
+                                        elementName)
+                                .ofKind(
+                                        sorts.get(i)
+                                                .nestedCollection()
+                                                .orElseThrow()
+                                                .elementKind(traits.numberKinds())),
                         1);
             }
         }
         var pathTerms = List.copyOf(terms);
         for (var term : pathTerms) {
-            addLookupTerms(term, pathTerms);
+            new LookupTerms(this, traits).addLookupTerms(term, pathTerms);
             if (term.boxedType().isRecord() && !isLibraryType(term.boxedType())) {
                 traits.helperMethods(term.boxedType())
                         .filter(it ->
@@ -181,11 +187,18 @@ final class TermGenerator {
                             Term.variable(binding, variableIndex, sort.type(), name)
                                     .usedAs(Term.Usage.WHOLE),
                             1);
-            case VALUE ->
-                    addWithDerivedTerms(
-                            Term.variable(binding, variableIndex, sort.type(), name), 1);
+            case VALUE -> addValueTerms(variableIndex, sort, name);
             case COPY -> {}
         }
+    }
+
+    private void addValueTerms(int variableIndex, VariableSort sort, String name) {
+        var domain =
+                traits.numberKinds()
+                        .ofMember(sort.parameter().flatMap(Parameter::in).orElseThrow());
+        addWithDerivedTerms(
+                Term.variable(binding, variableIndex, sort.type(), name).ofKind(domain.element()),
+                1);
     }
 
     private static <H> Type hostStateType(Class<H> stateClass) {
@@ -197,7 +210,7 @@ final class TermGenerator {
                 .getType();
     }
 
-    private void addWithDerivedTerms(Term term, int depth) {
+    void addWithDerivedTerms(Term term, int depth) {
         possibleValues(term);
         if (term.hasEvaluationError() || depth > MAX_DEPTH) {
             return;
@@ -214,7 +227,12 @@ final class TermGenerator {
                             "{0}.index()",
                             "{0}.index",
                             args -> ((HostId) args[0]).index());
-            return isSymmetricHost(term) ? List.of() : List.of(indexTerm.usedAs(Term.Usage.INDEX));
+            return isSymmetricHost(term)
+                    ? List.of()
+                    : List.of(
+                            indexTerm
+                                    .usedAs(Term.Usage.INDEX)
+                                    .ofKind(traits.numberKinds().hostIndex()));
         }
         if (ContainerTerms.isContainer(term)) {
             return ContainerTerms.derivedTerms(term);
@@ -257,6 +275,7 @@ final class TermGenerator {
                                         "{0}." + method.getName() + "()",
                                         displayText + "." + method.getName(),
                                         args -> invokeModelMethod(method, args[0]))
+                                .ofKind(traits.numberKinds().ofMember(method.getName()))
                                 .addCost(accessors.contains(method) ? 0 : 1))
                 .toList();
     }
@@ -291,81 +310,6 @@ final class TermGenerator {
         return castTerms;
     }
 
-    private void addLookupTerms(Term containerTerm, List<Term> keyTerms) {
-        for (var keyTerm : keyTerms) {
-            if (keyTerm.quantifiedVariableMask() == 0
-                    || keyTerm.arguments().contains(containerTerm)) {
-                continue;
-            }
-            var containerAndKey = List.of(containerTerm, keyTerm);
-            if (containerTerm.hasType(List.class)
-                    && keyTerm.isNumber()
-                    && keyTerm.usage() != Term.Usage.COUNT) {
-                if (keyTerm.usage() == Term.Usage.INDEX
-                        ? hasOneElementPerHost(containerTerm, keyTerm)
-                        : containerTerm.quantifiedVariableMask() != 0) {
-                    addListElementTerm(containerAndKey, 0);
-                }
-                if (containerTerm.quantifiedVariableMask() != 0
-                        && keyTerm.usage() != Term.Usage.INDEX) {
-                    addListElementTerm(containerAndKey, 1);
-                }
-            } else if (containerTerm.hasType(Map.class)
-                    && isAssignable(containerTerm.typeArgument(Map.class, 0), keyTerm)) {
-                var lookupTerm =
-                        new Term(
-                                containerTerm.typeArgument(Map.class, 1),
-                                new Term.ExpressionText("{0}.get({1})", "{0}[{1}]"),
-                                containerAndKey,
-                                args -> ((Map<?, ?>) args[0]).get(args[1]));
-                addWithDerivedTerms(
-                        lookupTerm
-                                .guardedBy("{0}.containsKey({1})", "!{0}.containsKey({1})")
-                                .addCost(1),
-                        2);
-            }
-        }
-    }
-
-    /// Returns whether the list `listTerm` always has one element for each host of a role, so
-    /// that it can be indexed by host.
-    ///
-    /// @param indexTerm a term for the index of a host within that role
-    private boolean hasOneElementPerHost(Term listTerm, Term indexTerm) {
-        var hostIds = possibleValues(indexTerm.arguments().getFirst());
-        return possibleValues(listTerm).stream()
-                .allMatch(listValue ->
-                        hostIds.stream()
-                                .allMatch(id ->
-                                        traits.roleSize(((HostId) id).role())
-                                                == ((List<?>) listValue).size()));
-    }
-
-    /// Adds the term `list.get(index - indexBase)`, with its bounds checks. `listAndIndex`
-    /// holds the terms for `list` and `index`, and `indexBase` is 0 or 1.
-    private void addListElementTerm(List<Term> listAndIndex, int indexBase) {
-        var indexTerm = listAndIndex.get(1);
-        var offsetCode = indexBase == 0 ? "" : " - 1";
-        var indexCode = indexTerm.hasType(Long.class) ? "Math.toIntExact({1})" : "{1}";
-        var elementTerm =
-                new Term(
-                        listAndIndex.getFirst().typeArgument(List.class, 0),
-                        new Term.ExpressionText(
-                                "{0}.get(" + indexCode + offsetCode + ")",
-                                "{0}[{1}" + offsetCode + "]"),
-                        listAndIndex,
-                        args ->
-                                ContainerTerms.elementOrNull(
-                                        args[0], ((Number) args[1]).longValue() - indexBase));
-        if (indexTerm.usage() != Term.Usage.INDEX) {
-            elementTerm.guardedBy("{1} >= " + indexBase, "{1} < " + indexBase);
-        }
-        elementTerm.guardedBy(
-                indexBase == 0 ? "{1} < {0}.size()" : "{1} <= {0}.size()",
-                indexBase == 0 ? "{1} >= {0}.size()" : "{1} > {0}.size()");
-        addWithDerivedTerms(elementTerm.addCost(1 + 2 * indexBase), 2);
-    }
-
     static boolean isAssignable(Type expectedType, Term term) {
         return TypeToken.of(expectedType).wrap().isSupertypeOf(TypeToken.of(term.type()).wrap());
     }
@@ -379,11 +323,13 @@ final class TermGenerator {
         var choicesByArgument = new ArrayList<List<Term>>();
         receiver.forEach(term -> choicesByArgument.add(List.of(term)));
         for (var parameterType : method.getGenericParameterTypes()) {
+            int index = choicesByArgument.size() - receiver.size();
             choicesByArgument.add(
                     candidateArguments.stream()
                             .filter(it ->
                                     isAssignable(parameterType, it)
                                             && it.usage() != Term.Usage.INDEX)
+                            .filter(it -> traits.isPassable(it, method, index))
                             .filter(it ->
                                     it.quantifiedVariableMask() != 0 || it.boxedType().isRecord())
                             .toList());
@@ -416,6 +362,7 @@ final class TermGenerator {
                 .forEach(arguments ->
                         addWithDerivedTerms(
                                 new Term(method.getGenericReturnType(), text, arguments, operation)
+                                        .ofKind(traits.numberKinds().ofMember(method.getName()))
                                         .addCost(
                                                 1
                                                         + (int)

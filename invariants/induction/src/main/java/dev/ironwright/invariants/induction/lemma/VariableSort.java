@@ -118,6 +118,11 @@ record VariableSort(
                 .orElse(toVariableName(type.getSimpleName()));
     }
 
+    /// Returns the name of a component that holds all hosts or packets of this sort.
+    String pluralName() {
+        return variableName() + (kind == Kind.HOST ? "Hosts" : "Packets");
+    }
+
     static String toVariableName(String typeName) {
         var name = Character.toLowerCase(typeName.charAt(0)) + typeName.substring(1);
         return SourceVersion.isName(name) && !name.equals("bounds")
