@@ -1,5 +1,7 @@
 package dev.ironwright.protocols;
 
+import dev.ironwright.protocols.internal.collect.SearchableList;
+
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,7 +13,7 @@ import java.util.stream.Stream;
 public record Hosts<H>(List<At<H>> all) implements Iterable<At<H>> {
 
     public Hosts {
-        all = List.copyOf(all);
+        all = all instanceof SearchableList ? all : List.copyOf(all);
     }
 
     @Override
@@ -31,7 +33,11 @@ public record Hosts<H>(List<At<H>> all) implements Iterable<At<H>> {
     ///
     /// @throws IllegalArgumentException if the host is not in this role
     public H state(HostId host) {
-        for (var hostWithState : all) {
+        var candidates =
+                all instanceof SearchableList
+                        ? stream().filter(it -> it.id().equals(host)).toList()
+                        : all;
+        for (var hostWithState : candidates) {
             if (hostWithState.id().equals(host)) {
                 return hostWithState.state();
             }

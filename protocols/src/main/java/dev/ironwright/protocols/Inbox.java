@@ -1,5 +1,6 @@
 package dev.ironwright.protocols;
 
+import dev.ironwright.protocols.internal.collect.SearchableList;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
 import java.util.Iterator;
@@ -19,7 +20,7 @@ public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
         implements Iterable<Packet<M>> {
 
     public Inbox {
-        packets = List.copyOf(packets);
+        packets = packets instanceof SearchableList ? packets : List.copyOf(packets);
     }
 
     @Override
@@ -45,6 +46,12 @@ public record Inbox<M extends Message>(HostId host, List<Packet<M>> packets)
 
     /// Returns the distinct senders of matching messages, for example to count a quorum.
     public Set<HostId> sources(Predicate<? super M> messageFilter) {
+        if (packets instanceof SearchableList searchable) {
+            return searchable.setOf(
+                    stream()
+                            .filter(packet -> messageFilter.test(packet.message()))
+                            .map(Packet::source));
+        }
         var sources = new TreeSet<HostId>();
         packets.stream()
                 .filter(packet -> messageFilter.test(packet.message()))

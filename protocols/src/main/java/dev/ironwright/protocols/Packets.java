@@ -1,6 +1,7 @@
 package dev.ironwright.protocols;
 
 import dev.ironwright.protocols.internal.collect.ObservedList;
+import dev.ironwright.protocols.internal.collect.SearchableList;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
 import java.util.Iterator;
@@ -44,6 +45,12 @@ public record Packets<M extends Message>(List<Packet<M>> all) implements Iterabl
 
     /// Returns the distinct senders of matching messages, for example to count a quorum.
     public Set<HostId> sources(Predicate<? super M> messageFilter) {
+        if (all instanceof SearchableList searchable) {
+            return searchable.setOf(
+                    stream()
+                            .filter(packet -> messageFilter.test(packet.message()))
+                            .map(Packet::source));
+        }
         var sources = new TreeSet<HostId>();
         all.stream()
                 .filter(packet -> messageFilter.test(packet.message()))

@@ -154,7 +154,9 @@ public final class Values {
     public static <T> List<T> filter(List<? extends T> list, Predicate<? super T> condition) {
         if (list instanceof ObservedList) {
             // A claim that filters a stream of packets depends only on the matching ones.
-            return List.copyOf(list.stream().filter(condition).toList());
+            @SuppressWarnings("unchecked")
+            var matching = (List<T>) list.stream().filter(condition).toList();
+            return matching instanceof ObservedList ? matching : List.copyOf(matching);
         }
         var elements = new ArrayList<T>(list.size());
         for (T element : list) {

@@ -281,11 +281,11 @@ class InductionAnswersTest {
     }
 
     @Test
-    void claimThatReadsOver16PossiblePacketsIsRejectedWithThePacketCount() {
+    void claimThatIteratesOver16PossiblePacketsIsRejectedWithThePacketCount() {
         var instance = Model.of(Ring.class).within(Map.of("hosts", "17"), Optional.empty());
         var request =
                 new InductionRequest(
-                        List.of("OneIsPassed"), List.of(), InductionLimits.DEFAULT, PLAN);
+                        List.of("OneIsListed"), List.of(), InductionLimits.DEFAULT, PLAN);
         var rejection =
                 assertThrows(
                         InductionException.class,
@@ -298,7 +298,7 @@ class InductionAnswersTest {
         var message = String.valueOf(rejection.getMessage());
         assertTrue(
                 message.contains(
-                        "claim OneIsPassed reads a set of 17 possible packets, but induction can"
+                        "claim OneIsListed reads a set of 17 possible packets, but induction can"
                                 + " enumerate the subsets of at most 16"),
                 message);
     }
@@ -360,7 +360,7 @@ class InductionAnswersTest {
                 Induction.decide(
                         Model.of(Ring.class).within(Map.of("hosts", "17"), Optional.empty()),
                         new InductionRequest(
-                                List.of("Idle", "OneIsPassed"),
+                                List.of("Idle", "OneIsListed"),
                                 List.of(),
                                 InductionLimits.DEFAULT,
                                 PLAN),
@@ -368,7 +368,7 @@ class InductionAnswersTest {
                         Induction.Listener.SILENT);
         assertEquals("unknown", report.verdict());
         var undecided = report.undecidedByReason();
-        assertEquals(List.of(List.of("OneIsPassed")), List.copyOf(undecided.values()));
+        assertEquals(List.of(List.of("OneIsListed")), List.copyOf(undecided.values()));
         assertTrue(undecided.keySet().iterator().next().contains("Choose smaller bounds"));
     }
 

@@ -46,6 +46,13 @@ final class Ring implements Protocol<Ring.Bounds> {
         }
     }
 
+    record OneIsListed(Packets<Pass> all) implements Invariant {
+        @Override
+        public boolean holds() {
+            return all.stream().toArray().length <= 1;
+        }
+    }
+
     record OneIsPassed(Packets<Pass> all) implements Invariant {
         @Override
         public boolean holds() {

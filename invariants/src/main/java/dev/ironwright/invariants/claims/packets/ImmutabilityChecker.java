@@ -12,9 +12,10 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Recognizes values and functions that cannot change, so that they can be used again later.
-final class ImmutabilityChecker {
+public final class ImmutabilityChecker {
 
     private static final Set<Class<?>> SCALAR_TYPES =
             Set.of(
@@ -28,22 +29,24 @@ final class ImmutabilityChecker {
                     Float.class,
                     Double.class);
 
-    private final Record modelBounds;
-    private final @Nullable Object immutableInput;
+    private final Predicate<Object> isKnownImmutable;
 
     /// The arguments are known to be immutable, and are not examined.
+    @SuppressWarnings("ReferenceEquality")
     ImmutabilityChecker(Record modelBounds, @Nullable Object immutableInput) {
-        this.modelBounds = modelBounds;
-        this.immutableInput = immutableInput;
+        this(value -> value == modelBounds || value == immutableInput);
+    }
+
+    /// @param isKnownImmutable selects the values that are accepted without being examined
+    public ImmutabilityChecker(Predicate<Object> isKnownImmutable) {
+        this.isKnownImmutable = isKnownImmutable;
     }
 
     /// Returns true if a value, or everything that a lambda captures, is known to be
     /// immutable.
-    @SuppressWarnings("ReferenceEquality")
-    boolean isImmutable(@Nullable Object value) {
+    public boolean isImmutable(@Nullable Object value) {
         if (value == null
-                || value == modelBounds
-                || value == immutableInput
+                || isKnownImmutable.test(value)
                 || SCALAR_TYPES.contains(value.getClass())
                 || value instanceof Enum<?>
                 || value instanceof Class<?>

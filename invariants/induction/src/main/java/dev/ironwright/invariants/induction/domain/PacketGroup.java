@@ -24,6 +24,13 @@ public record PacketGroup(
     /// The maximum number of packets whose subsets are enumerated.
     public static final int MAX_ENUMERATED_PACKETS = 16;
 
+    /// The remedy for code that needs the subsets of more packets.
+    public static final String ENUMERATION_ADVICE =
+            "Choose smaller bounds, or read the packets only with filter, map,"
+                    + " distinct, count, anyMatch, allMatch or"
+                    + " noneMatch, using functions that neither throw nor capture mutable"
+                    + " values.";
+
     /// Returns all packets of a type.
     public static PacketGroup ofMessageType(StateSpace stateSpace, Class<?> messageType) {
         return sortedMatching(
@@ -62,7 +69,6 @@ public record PacketGroup(
     ///
     /// @param isInFlight tests whether the packet with a given fact is in flight
     /// @param reversesOrder whether to reverse the order of the packets
-    @SuppressWarnings({"unchecked", "rawtypes"})
     public Object toModelCollection(IntPredicate isInFlight, boolean reversesOrder) {
         var presentPackets = new ArrayList<Packet<?>>();
         for (int i = 0; i < packetFactIds.length(); i++) {
@@ -70,7 +76,13 @@ public record PacketGroup(
                 presentPackets.add(stateSpace.packetOfFact(packetFactIds.get(i)));
             }
         }
-        List orderedPackets = reversesOrder ? presentPackets.reversed() : presentPackets;
+        return toModelCollection(reversesOrder ? presentPackets.reversed() : presentPackets);
+    }
+
+    /// Returns the [Packets] or [Inbox] with these packets.
+    @SuppressWarnings("unchecked")
+    public Object toModelCollection(List<?> packets) {
+        var orderedPackets = (List<Packet<Message>>) packets;
         return destination.isPresent()
                 ? new Inbox<Message>(destination.get(), orderedPackets)
                 : new Packets<Message>(orderedPackets);

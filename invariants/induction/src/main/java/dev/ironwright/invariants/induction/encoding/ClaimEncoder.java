@@ -8,14 +8,10 @@ import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.formula.VariableRange;
-import dev.ironwright.protocols.Constraint;
-import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
 
-import java.util.Arrays;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -23,8 +19,7 @@ import java.util.function.IntPredicate;
 /// Encodes the condition that a state violates an invariant or a constraint. An evaluation that
 /// throws counts as a violation.
 ///
-/// The result is a decision diagram with one level for each quantified variable. Values that leave
-/// the same remaining condition share an edge, so the formula is far smaller than the truth table.
+/// Collections of hosts and packets are enumerated only if [SearchEncoder] does not apply.
 public final class ClaimEncoder {
     /// The cost of evaluating a claim on a set of packets, relative to one on single packets.
     private static final int SUBSET_EVALUATION_COST = 4;
@@ -33,8 +28,11 @@ public final class ClaimEncoder {
     private final ClaimType claimType;
     private final ClaimVariables claimVariables;
     private final Optional<VariableRange> witnessRange;
-    private final Object[] variableValues;
-    private final int[] factOfSlot;
+    private final long maxEvaluations;
+
+    /// The result for a claim that is too large to enumerate. Only encoding it shows whether
+    /// it is supported.
+    private Optional<Formula> precomputedViolation = Optional.empty();
 
     /// @param maxEvaluations the maximum number of evaluations
     /// @throws InductionException if the claim is unsupported or too large
@@ -44,9 +42,22 @@ public final class ClaimEncoder {
         claimVariables = new ClaimVariables(stateSpace, claimType);
         witnessRange =
                 claimType.witness().map(witness -> ClaimVariables.rangeOf(stateSpace, witness));
-        variableValues = new Object[claimVariables.variableRanges().size()];
-        factOfSlot = new int[stateSpace.slotCount()];
-        Arrays.fill(factOfSlot, -1);
+        this.maxEvaluations = maxEvaluations;
+        try {
+            requireEnumerable();
+        } catch (InductionException e) {
+            precomputedViolation = Optional.of(encodeSearches(true).orElseThrow(() -> e));
+        }
+    }
+
+    private Optional<Formula> encodeSearches(boolean allowsIteration) {
+        return claimVariables.readsCollections() && witnessRange.isEmpty()
+                ? SearchEncoder.encodeViolation(
+                        stateSpace, claimType, maxEvaluations, allowsIteration)
+                : Optional.empty();
+    }
+
+    private void requireEnumerable() {
         double evaluationCost =
                 claimVariables.countAssignments()
                         * witnessRange.map(VariableRange::size).orElse(1)
@@ -79,13 +90,12 @@ public final class ClaimEncoder {
         if (maxPacketCount > PacketGroup.MAX_ENUMERATED_PACKETS) {
             throw new InductionException(
                     ("claim %s reads a set of %d possible packets, but induction can enumerate the"
-                                    + " subsets of at most %d. Choose smaller bounds, reject"
-                                    + " impossible messages in their constructors, or use one"
-                                    + " Packet<…> component for each member of a quorum.")
+                                    + " subsets of at most %d. %s")
                             .formatted(
                                     claimType.name(),
                                     maxPacketCount,
-                                    PacketGroup.MAX_ENUMERATED_PACKETS));
+                                    PacketGroup.MAX_ENUMERATED_PACKETS,
+                                    PacketGroup.ENUMERATION_ADVICE));
         }
         return Math.scalb((double) SUBSET_EVALUATION_COST, maxPacketCount);
     }
@@ -98,60 +108,22 @@ public final class ClaimEncoder {
     }
 
     public Formula encodeViolation() {
-        return encodeViolation(0);
+        return precomputedViolation
+                .or(() -> encodeSearches(false))
+                .orElseGet(() ->
+                        AssignmentDiagram.exists(stateSpace, claimVariables, this::violationOf));
     }
 
-    private Formula encodeViolation(int variableIndex) {
-        if (variableIndex == variableValues.length) {
-            if (witnessRange.isPresent()) {
-                return noWitnessCondition(witnessRange.get());
-            }
-            return claimVariables.packetGroupVariables().isEmpty()
-                    ? Formula.of(!claimHolds(variableValues))
-                    : encodeViolatingSubsets();
+    private Formula violationOf(Object[] variableValues) {
+        if (witnessRange.isPresent()) {
+            return noWitnessCondition(variableValues, witnessRange.get());
         }
-        var variableRange = claimVariables.variableRanges().get(variableIndex);
-        var valuesByCondition = new LinkedHashMap<Formula, BitSet>();
-        for (int valueIndex = 0; valueIndex < variableRange.size(); valueIndex++) {
-            int factId = variableRange.factIdAt(valueIndex);
-            int slot = factId < 0 ? -1 : stateSpace.slotOf(factId);
-            int boundFactId = slot < 0 ? -1 : factOfSlot[slot];
-            if (boundFactId >= 0 && boundFactId != factId) {
-                continue; // A variable cannot have two values at once.
-            }
-            variableValues[variableIndex] = variableRange.values().get(valueIndex);
-            bindSlot(slot, factId);
-            var remainingCondition = encodeViolation(variableIndex + 1);
-            bindSlot(slot, boundFactId);
-            if (!remainingCondition.isFalse()) {
-                valuesByCondition
-                        .computeIfAbsent(remainingCondition, _ -> new BitSet())
-                        .set(valueIndex);
-            }
-        }
-        return valuesByCondition.isEmpty()
-                ? Formula.FALSE
-                : variableRange.exists(valuesByCondition);
+        return claimVariables.packetGroupVariables().isEmpty()
+                ? Formula.of(!claimVariables.claimHolds(variableValues))
+                : encodeViolatingSubsets(variableValues);
     }
 
-    private void bindSlot(int slot, int factId) {
-        if (slot >= 0) {
-            factOfSlot[slot] = factId;
-        }
-    }
-
-    private boolean claimHolds(Object[] assignment) {
-        return claimVariables.evaluateOrElse(
-                () -> {
-                    var claim = claimVariables.instantiateClaim(assignment);
-                    return claim instanceof Constraint constraint
-                            ? constraint.holds()
-                            : ((Invariant) claim).holds();
-                },
-                false);
-    }
-
-    private Formula encodeViolatingSubsets() {
+    private Formula encodeViolatingSubsets(Object[] variableValues) {
         var packetFactIds =
                 unionOfPacketFacts(
                         claimVariables.packetGroupVariables().stream()
@@ -161,9 +133,13 @@ public final class ClaimEncoder {
         var violatingSubsets = new BitSet();
         for (int subsetMask = 0; subsetMask < 1 << packetFactIds.length(); subsetMask++) {
             var isInFlight = PacketGroup.subsetPredicate(packetFactIds, subsetMask);
-            boolean claimHolds = claimHolds(assignmentWithSubset(isInFlight, false));
+            boolean claimHolds =
+                    claimVariables.claimHolds(
+                            assignmentWithSubset(variableValues, isInFlight, false));
             if (isOrderedNetwork
-                    && claimHolds != claimHolds(assignmentWithSubset(isInFlight, true))) {
+                    && claimHolds
+                            != claimVariables.claimHolds(
+                                    assignmentWithSubset(variableValues, isInFlight, true))) {
                 throw claimVariables.unsupportedClaimError(
                         "depends on the order of packets", "Verify the claim with check");
             }
@@ -172,7 +148,8 @@ public final class ClaimEncoder {
         return Formula.fromTruthTable(packetFactIds, violatingSubsets);
     }
 
-    private Object[] assignmentWithSubset(IntPredicate isInFlight, boolean reversesOrder) {
+    private Object[] assignmentWithSubset(
+            Object[] variableValues, IntPredicate isInFlight, boolean reversesOrder) {
         var assignment = variableValues.clone();
         claimVariables
                 .packetGroupVariables()
@@ -183,8 +160,9 @@ public final class ClaimEncoder {
         return assignment;
     }
 
-    private Formula noWitnessCondition(VariableRange candidateRange) {
-        if (claimVariables.evaluateOrElse(() -> chooseWitness(List.of()).isPresent(), true)) {
+    private Formula noWitnessCondition(Object[] variableValues, VariableRange candidateRange) {
+        if (claimVariables.evaluateOrElse(
+                () -> chooseWitness(variableValues, List.of()).isPresent(), true)) {
             throw claimVariables.unsupportedClaimError(
                     "fails or returns a witness when there is no candidate",
                     "Return Optional.empty() in that case");
@@ -194,10 +172,11 @@ public final class ClaimEncoder {
             var candidateWitness = candidateRange.values().get(valueIndex);
             var chosenWitness =
                     claimVariables.evaluateOrElse(
-                            () -> chooseWitness(List.of(candidateWitness)), Optional.empty());
+                            () -> chooseWitness(variableValues, List.of(candidateWitness)),
+                            Optional.empty());
             if (chosenWitness.isPresent()
                     && !(chosenWitness.get().equals(candidateWitness)
-                            && acceptsWitness(candidateWitness))) {
+                            && acceptsWitness(variableValues, candidateWitness))) {
                 throw claimVariables.unsupportedClaimError(
                         "can choose a witness that it does not accept",
                         "Return only candidates that satisfy accepts()");
@@ -208,16 +187,16 @@ public final class ClaimEncoder {
     }
 
     @SuppressWarnings("unchecked")
-    private Witnessed<Object> witnessedClaim() {
+    private Witnessed<Object> witnessedClaim(Object[] variableValues) {
         return (Witnessed<Object>) claimVariables.instantiateClaim(variableValues);
     }
 
-    private Optional<Object> chooseWitness(List<Object> candidates) {
-        return witnessedClaim().witness(candidates);
+    private Optional<Object> chooseWitness(Object[] variableValues, List<Object> candidates) {
+        return witnessedClaim(variableValues).witness(candidates);
     }
 
-    private boolean acceptsWitness(Object candidateWitness) {
+    private boolean acceptsWitness(Object[] variableValues, Object candidateWitness) {
         return claimVariables.evaluateOrElse(
-                () -> witnessedClaim().accepts(candidateWitness), false);
+                () -> witnessedClaim(variableValues).accepts(candidateWitness), false);
     }
 }

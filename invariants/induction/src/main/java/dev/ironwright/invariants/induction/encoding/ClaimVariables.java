@@ -10,9 +10,12 @@ import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.VariableRange;
+import dev.ironwright.invariants.induction.symbolic.SymbolicInputs;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
@@ -24,6 +27,7 @@ import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -39,8 +43,17 @@ final class ClaimVariables {
     private final List<VariableRange> variableRanges = new ArrayList<>();
     private final List<Function<Object[], Object>> componentReaders = new ArrayList<>();
     private final List<Integer> packetGroupVariables = new ArrayList<>();
+    private final Optional<SymbolicInputs> symbolicInputs;
+    private boolean readsCollections;
 
     ClaimVariables(StateSpace stateSpace, ClaimType claimType) {
+        this(stateSpace, claimType, Optional.empty());
+    }
+
+    /// @param symbolicInputs if present, supplies the collections of hosts and packets
+    ClaimVariables(
+            StateSpace stateSpace, ClaimType claimType, Optional<SymbolicInputs> symbolicInputs) {
+        this.symbolicInputs = symbolicInputs;
         this.stateSpace = stateSpace;
         this.claimType = claimType;
         constructor = Records.constructor(claimType.record());
@@ -135,19 +148,29 @@ final class ClaimVariables {
             throw unsupportedClaimError(
                     "has a witness and also reads a set of packets", "Split it into two claims");
         }
+        readsCollections = true;
+        if (symbolicInputs.isPresent()) {
+            return addQuantifiedVariable(
+                    VariableRange.ofConstants(
+                            packetGroups.stream().map(symbolicInputs.get()::packets).toList()));
+        }
         packetGroupVariables.add(variableRanges.size());
         return addQuantifiedVariable(VariableRange.ofConstants(packetGroups));
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Function<Object[], Object> allHostsReader(Class<?> stateClass) {
-        var hostReaders =
+        readsCollections = true;
+        var hostIndices =
                 IntStream.range(0, stateSpace.hostCount())
                         .filter(hostIndex ->
                                 stateClass.isAssignableFrom(
-                                        stateSpace.instance().role(hostIndex).state()))
-                        .mapToObj(this::stateVariableReader)
-                        .toList();
+                                        stateSpace.instance().role(hostIndex).state()));
+        if (symbolicInputs.isPresent()) {
+            var hosts = symbolicInputs.get().hosts(hostIndices);
+            return _ -> hosts;
+        }
+        var hostReaders = hostIndices.mapToObj(this::stateVariableReader).toList();
         return variableValues ->
                 new Hosts((List) hostReaders.stream().map(it -> it.apply(variableValues)).toList());
     }
@@ -160,6 +183,23 @@ final class ClaimVariables {
             return ((Refinement<?>) Records.construct(refinement.record(), componentValues))
                     .abstraction();
         };
+    }
+
+    /// Returns whether the claim reads `Hosts`, `Packets` or an `Inbox`.
+    boolean readsCollections() {
+        return readsCollections;
+    }
+
+    /// Evaluates an invariant or a constraint. Returns false if it throws.
+    boolean claimHolds(Object[] assignment) {
+        return evaluateOrElse(
+                () -> {
+                    var claim = instantiateClaim(assignment);
+                    return claim instanceof Constraint constraint
+                            ? constraint.holds()
+                            : ((Invariant) claim).holds();
+                },
+                false);
     }
 
     List<VariableRange> variableRanges() {

@@ -59,19 +59,17 @@ final class ActionTransitions {
         hostIndex = action.type().isOfNoHost() ? -1 : accessedSlots.get(0);
     }
 
-    /// Returns the number of evaluations that [#generateTransitions] needs.
+    /// Returns the number of evaluations that [#generateTransitions] needs. Further
+    /// evaluations for the contents of an inbox are charged as they occur.
     double evaluationCount() {
-        return accessedSlots.stream()
-                .mapToDouble(space::domainSize)
-                .reduce(
-                        InboxEvaluator.of(space, action, hostIndex)
-                                .map(InboxEvaluator::evaluationCount)
-                                .orElse(1.0),
-                        (a, b) -> a * b);
+        return accessedSlots.stream().mapToDouble(space::domainSize).reduce(1, (a, b) -> a * b);
     }
 
     /// @param onSend is called for each packet before its fact is looked up
-    void generateTransitions(Consumer<Packet<?>> onSend, Consumer<LocalTransition> transitionSink) {
+    void generateTransitions(
+            WorkLimit workLimit,
+            Consumer<Packet<?>> onSend,
+            Consumer<LocalTransition> transitionSink) {
         var inbox = InboxEvaluator.of(space, action, hostIndex);
         var enablingCondition = environmentGuard();
         var factIdsBySlot =
@@ -89,7 +87,9 @@ final class ActionTransitions {
                         .forEach(transitionSink);
                 continue;
             }
-            var guards = inbox.get().guardsByResult(input -> evaluateAction(factsBefore, input));
+            var guards =
+                    inbox.get()
+                            .guardsByResult(workLimit, input -> evaluateAction(factsBefore, input));
             guards.forEach((evaluation, inboxGuard) ->
                     toTransitions(
                                     factsBefore,

@@ -66,7 +66,9 @@ public final class TransitionSet {
         int knownFactCount;
         do {
             while (!pendingEvaluations.isEmpty()) {
-                pendingEvaluations.remove().generateTransitions(this::addPacketRoute, this::add);
+                pendingEvaluations
+                        .remove()
+                        .generateTransitions(workLimit, this::addPacketRoute, this::add);
             }
             knownFactCount = space.size();
             inboxTransitions.clear();
@@ -171,7 +173,8 @@ public final class TransitionSet {
         inboxReaders.forEach(actionTransitions ->
                 workLimit.chargeEvaluations(actionTransitions.evaluationCount()));
         inboxReaders.forEach(actionTransitions ->
-                actionTransitions.generateTransitions(this::addPacketRoute, transitionSink));
+                actionTransitions.generateTransitions(
+                        workLimit, this::addPacketRoute, transitionSink));
     }
 
     private void add(LocalTransition transition) {
