@@ -46,7 +46,7 @@ final class SymbolicList extends ForwardingList<Object> implements SearchableLis
 
     @Override
     public Stream<Object> stream() {
-        return SymbolicStream.of(sequence);
+        return SymbolicStream.of(sequence, true);
     }
 
     @Override

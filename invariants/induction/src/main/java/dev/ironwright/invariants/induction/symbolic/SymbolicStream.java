@@ -16,19 +16,25 @@ import java.util.stream.Stream;
 /// runs on an ordinary stream of the enumerated elements.
 final class SymbolicStream implements InvocationHandler {
     private final SymbolicSequence sequence;
+
+    /// Whether an ordinary stream would know its size. Its `count` then skips mapping
+    /// functions, and thus their exceptions.
+    private final boolean isSized;
+
     private @Nullable Stream<?> concreteStream;
 
-    private SymbolicStream(SymbolicSequence sequence) {
+    private SymbolicStream(SymbolicSequence sequence, boolean isSized) {
+        this.isSized = isSized;
         this.sequence = sequence;
     }
 
     @SuppressWarnings("unchecked")
-    static Stream<Object> of(SymbolicSequence sequence) {
+    static Stream<Object> of(SymbolicSequence sequence, boolean isSized) {
         return (Stream<Object>)
                 Proxy.newProxyInstance(
                         SymbolicStream.class.getClassLoader(),
                         new Class<?>[] {Stream.class},
-                        new SymbolicStream(sequence));
+                        new SymbolicStream(sequence, isSized));
     }
 
     @Override
@@ -46,7 +52,8 @@ final class SymbolicStream implements InvocationHandler {
                 concreteStream.close();
                 return result.get();
             }
-            concreteStream = sequence.enumerate().stream();
+            var elements = sequence.enumerate().stream();
+            concreteStream = isSized ? elements : elements.filter(_ -> true);
         }
         try {
             return method.invoke(concreteStream, arguments);
@@ -58,7 +65,7 @@ final class SymbolicStream implements InvocationHandler {
     private Optional<?> apply(String operation) {
         return switch (operation) {
             case "count" -> Optional.of((long) sequence.size());
-            case "distinct" -> Optional.of(of(sequence.distinct()));
+            case "distinct" -> Optional.of(of(sequence.distinct(), false));
             case "toList" -> Optional.of(new SymbolicList(sequence));
             default -> Optional.empty();
         };
@@ -69,8 +76,8 @@ final class SymbolicStream implements InvocationHandler {
         return switch (operation) {
             case "map" ->
                     sequence.map((Function<Object, @Nullable Object>) function)
-                            .map(SymbolicStream::of);
-            case "filter" -> filter(function, true).map(SymbolicStream::of);
+                            .map(it -> of(it, isSized));
+            case "filter" -> filter(function, true).map(it -> of(it, false));
             case "anyMatch" -> filter(function, true).map(it -> !it.isEmpty());
             case "noneMatch" -> filter(function, true).map(SymbolicSequence::isEmpty);
             case "allMatch" -> filter(function, false).map(SymbolicSequence::isEmpty);

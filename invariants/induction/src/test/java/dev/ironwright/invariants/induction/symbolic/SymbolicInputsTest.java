@@ -11,6 +11,7 @@ import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
+import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.At;
@@ -129,6 +130,28 @@ class SymbolicInputsTest {
                 verdict,
                 Induction.decide(instance, request, new Control(), Induction.Listener.SILENT)
                         .verdict());
+    }
+
+    @Test
+    void sampleEvaluatesCountsLikeTheFormula() {
+        var sample = new StateSample(Model.of(Channels.class).within(Map.of(), Optional.empty()));
+        var random = new SplittableRandom(Seeds.of(0));
+        for (int trial = 0; trial < 100; trial++) {
+            var operands = random.ints(6, 0, sample.size()).mapToObj(Formula::ofFact).toList();
+            int count = random.nextInt(7);
+            var exactly =
+                    Formula.and(
+                            Formula.atLeast(count, operands),
+                            Formula.not(Formula.atLeast(count + 1, operands)));
+            var expected =
+                    IntStream.range(0, sample.stateCount())
+                            .filter(index ->
+                                    exactly.holds(
+                                            sample.factIdsOfState(index)
+                                                    .collect(BitSet::new, BitSet::set, BitSet::or)))
+                            .findFirst();
+            assertEquals(expected, sample.findSatisfyingState(exactly));
+        }
     }
 
     @Test
