@@ -1,6 +1,7 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -11,6 +12,7 @@ import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel.CheckTask;
 import dev.ironwright.workbench.claims.InferenceViewModel;
+import dev.ironwright.workbench.claims.ProofViewModel;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.source.SourceViewModel;
 
@@ -118,16 +120,16 @@ public final class ClaimActions {
     }
 
     /// Proves the selected claims for all values of the bounds.
-    public void proveClaims() {
+    public void proveClaims(boolean infersLemmas) {
         withSavedModel(model -> {
             claimsPage.showClaims(model);
-            instantiator.instantiate(model, _ -> proveClaims(model));
+            instantiator.instantiate(model, _ -> proveClaims(model, infersLemmas));
         });
     }
 
-    private void proveClaims(Loaded model) {
+    private void proveClaims(Loaded model, boolean infersLemmas) {
         var modelNameOrPath = source.modelNameOrPathProperty().get();
-        var selectedRequest = claimsPage.proof().selectedRequest();
+        var selectedRequest = claimsPage.proof().selectedRequest(infersLemmas);
         var request =
                 form.options()
                         .networkProperty()
@@ -140,8 +142,8 @@ public final class ClaimActions {
                         model,
                         form.instanceWithAllClaims(model),
                         Plan.DEFAULT,
-                        form.proofCommand(modelNameOrPath, request));
-        claimsPage.proof().prove(subject, request);
+                        form.proofCommand(modelNameOrPath, request, infersLemmas));
+        claimsPage.proof().prove(subject, request, infersLemmas);
     }
 
     /// True if the model is the user's own, so that lemmas can be inserted.
@@ -151,10 +153,23 @@ public final class ClaimActions {
 
     /// Adds the selected lemmas to the protocol's class, and saves the model.
     public void insertLemmas() {
-        if (!(claimsPage.inference().stateProperty().get()
-                instanceof InferenceViewModel.State.Finished(var subject, _))) {
-            return;
+        var inference = claimsPage.inference();
+        if (inference.stateProperty().get()
+                instanceof InferenceViewModel.State.Finished(var subject, _)) {
+            insert(inference.selectedLemmas(), subject, inference::showError);
         }
+    }
+
+    /// Adds the selected lemmas of a proof to the protocol's class, and saves the model.
+    public void insertProofLemmas() {
+        var proof = claimsPage.proof();
+        if (proof.stateProperty().get() instanceof ProofViewModel.State.Finished(var subject, _)) {
+            insert(proof.selectedLemmas(), subject, proof::showError);
+        }
+    }
+
+    private void insert(
+            List<InferredLemma> lemmas, ConfiguredModel subject, Consumer<String> showError) {
         var insertionPoint = LemmaInserter.of(subject.loadedModel()).orElseThrow();
         var originalSource = insertionPoint.protocolSpan().file();
         var openFile =
@@ -168,12 +183,10 @@ public final class ClaimActions {
                                         .equals(originalSource.lines()))
                         .findFirst();
         if (openFile.isEmpty()) {
-            claimsPage
-                    .inference()
-                    .showError(
-                            "The source differs from the model that the lemmas are for. Save your"
-                                + " changes, open the model without a variant, and infer the lemmas"
-                                + " again.");
+            showError.accept(
+                    "The source differs from the model that the lemmas are for. Save your"
+                            + " changes, open the model without a variant, and infer the lemmas"
+                            + " again.");
             return;
         }
         var editedSource =
@@ -185,10 +198,7 @@ public final class ClaimActions {
                         insertionPoint.protocolSpan().lastLine());
         openFile.get()
                 .textProperty()
-                .set(
-                        new LemmaInserter(insertionSpan)
-                                .sourceWithLemmas(claimsPage.inference().selectedLemmas())
-                                .text());
+                .set(new LemmaInserter(insertionSpan).sourceWithLemmas(lemmas).text());
         source.saveAndCompile();
     }
 

@@ -99,6 +99,8 @@ record PageFactory(
                 new ProofView(
                         viewModel.claims().proof(),
                         claimActions::proveClaims,
+                        claimActions::insertProofLemmas,
+                        claimActions.isSourceEditable(),
                         viewModel::openTrace,
                         span -> {
                             viewModel.pageProperty().set(WorkbenchViewModel.Page.MODEL);

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
+import dev.ironwright.protocols.model.Mistake;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ public record InferenceJson(
         String verdict,
         boolean complete,
         InferenceFindings findings,
+        List<FailureJson> failsAt,
         double seconds) {
 
     record InferenceFindings(
@@ -47,6 +49,26 @@ public record InferenceJson(
     record ExplorationJson(
             JsonObject bounds, int states, boolean complete, List<String> violated) {}
 
+    record FailureJson(
+            JsonObject bounds,
+            List<String> violated,
+            @Nullable String error,
+            @Nullable JsonObject trace) {
+        static FailureJson of(String modelName, InferenceOutcome.Exploration failure) {
+            var verdict = failure.error().isPresent() ? "error" : "violated";
+            var property = failure.violation().map(InferenceOutcome.Violated::property).orElse("");
+            return new FailureJson(
+                    ModelJsonEncoder.encodeBounds(failure.instance()),
+                    failure.violatedClaims(),
+                    failure.error().map(Mistake::what).orElse(null),
+                    failure.trace()
+                            .map(it ->
+                                    ModelJsonEncoder.encodeTrace(
+                                            modelName, failure.instance(), verdict, it, property))
+                            .orElse(null));
+        }
+    }
+
     record CounterexampleToInduction(
             String invariant,
             @Nullable String lemma,
@@ -62,6 +84,8 @@ public record InferenceJson(
                 verdict,
                 !verdict.equals("unknown") && !result.wasCancelled(),
                 findingsOf(modelName, result),
+                Json.mapToList(
+                        result.outcome().failedExplorations(), it -> FailureJson.of(modelName, it)),
                 Json.toSeconds(result.elapsed()));
     }
 
@@ -73,6 +97,7 @@ public record InferenceJson(
                 "unknown",
                 /* complete= */ false,
                 findingsWithoutInvariant(reason, List.of(), List.of(), null, null),
+                /* failsAt= */ List.of(),
                 Json.toSeconds(elapsedTime));
     }
 
@@ -92,10 +117,10 @@ public record InferenceJson(
                     findingsWithoutInvariant(
                             "no lemma excludes the counterexample to induction",
                             result.propertyNames(),
-                            Json.mapToList(unsafeExplorations, InferenceJson::explorationJson),
+                            validationsJson(unsafeExplorations),
                             counterexampleJson(modelName, violatingStep),
                             null);
-            case InferenceOutcome.Unknown(var reason, var violatingStep) ->
+            case InferenceOutcome.Unknown(var reason, var violatingStep, var _) ->
                     findingsWithoutInvariant(
                             reason,
                             result.propertyNames(),
@@ -119,7 +144,7 @@ public record InferenceJson(
                 Json.mapToList(evidence.inductiveInstances(), ModelJsonEncoder::encodeBounds),
                 evidence.refutedInstance().stream().map(ModelJsonEncoder::encodeBounds).toList(),
                 Json.mapToList(evidence.trainingExplorations(), InferenceJson::explorationJson),
-                Json.mapToList(evidence.validationExplorations(), InferenceJson::explorationJson),
+                validationsJson(evidence.validationExplorations()),
                 inductiveOutcome.dependencies(),
                 /* counterexample= */ null,
                 /* execution= */ null);
@@ -148,6 +173,15 @@ public record InferenceJson(
                 execution);
     }
 
+    /// Omits the bounds with an error, because they would appear to confirm the lemmas.
+    private static List<ExplorationJson> validationsJson(
+            List<InferenceOutcome.Exploration> explorations) {
+        return explorations.stream()
+                .filter(it -> it.error().isEmpty())
+                .map(InferenceJson::explorationJson)
+                .toList();
+    }
+
     private static ExplorationJson explorationJson(InferenceOutcome.Exploration exploration) {
         return new ExplorationJson(
                 ModelJsonEncoder.encodeBounds(exploration.instance()),
@@ -156,7 +190,7 @@ public record InferenceJson(
                 exploration.violatedClaims());
     }
 
-    private static LemmaJson lemmaJson(String modelName, InferenceOutcome.InferredLemma lemma) {
+    static LemmaJson lemmaJson(String modelName, InferenceOutcome.InferredLemma lemma) {
         return new LemmaJson(
                 lemma.name(),
                 lemma.comment(),

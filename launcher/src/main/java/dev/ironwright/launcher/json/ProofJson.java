@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.internal.prove.ProofInference;
 import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
@@ -27,6 +28,7 @@ public record ProofJson(
         List<String> assumptions,
         List<String> generatedInvariants,
         List<String> trusted,
+        @Nullable InferredLemmasJson inference,
         FailureDetails failureDetails,
         List<String> validatedAt,
         int comparisons,
@@ -42,6 +44,23 @@ public record ProofJson(
             @Nullable UndecidedJson undecided,
             @Nullable UnsupportedJson unsupported)
             implements Json.InlinedSection {}
+
+    record InferredLemmasJson(
+            List<InferenceJson.LemmaJson> lemmas,
+            int attempts,
+            @Nullable String why,
+            List<InferenceJson.FailureJson> failsAt) {
+        static InferredLemmasJson of(String modelName, ProofInference inference) {
+            return new InferredLemmasJson(
+                    Json.mapToList(
+                            inference.lemmas(), it -> InferenceJson.lemmaJson(modelName, it)),
+                    inference.attemptCount(),
+                    inference.failureReason().orElse(null),
+                    Json.mapToList(
+                            inference.failedExplorations(),
+                            it -> InferenceJson.FailureJson.of(modelName, it)));
+        }
+    }
 
     record ObligationJson(@Nullable String claim, @Nullable String action) {
         static ObligationJson of(OpenObligation obligation) {
@@ -108,6 +127,7 @@ public record ProofJson(
                 report.assumptions(),
                 report.generatedInvariants(),
                 ProofReport.TRUSTED_PARTS,
+                document.inference().map(it -> InferredLemmasJson.of(modelName, it)).orElse(null),
                 failureDetails(modelName, document),
                 statistics.validatedBounds(),
                 statistics.comparisonCount(),

@@ -210,10 +210,12 @@ public final class SearchFormViewModel {
     }
 
     /// Returns a `prove` command line, which does not depend on the bounds.
-    public String proofCommand(String modelNameOrPath, ProofRequest request) {
-        return new CommandLineBuilder("prove")
-                .addArgument(modelNameOrPath)
-                .addClassPath(classPath.get())
+    public String proofCommand(String modelNameOrPath, ProofRequest request, boolean infersLemmas) {
+        var command = new CommandLineBuilder("prove").addArgument(modelNameOrPath);
+        if (infersLemmas) {
+            command.addArgument("--infer");
+        }
+        return command.addClassPath(classPath.get())
                 .addRepeatedOption("--property", request.propertyNames())
                 .addRepeatedOption("--keep-maximum", request.scope().keptMaximums())
                 .addOptions(withNetworkFlag(Map.of()))

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
 import dev.ironwright.invariants.report.document.ReportDocument;
@@ -12,15 +13,12 @@ import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.scene.control.Button;
-import javafx.scene.control.CheckBox;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.TitledPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -32,7 +30,7 @@ public final class InferenceView extends ScrollPane {
     private final Consumer<DisplayedTrace> openTrace;
     private final Button insertButton;
     private final InferenceViewModel model;
-    private final List<CheckBox> lemmaCheckBoxes = new ArrayList<>();
+
     private final ObservableBooleanValue isSourceEditable;
 
     /// @param startInference starts an inference for the open model
@@ -95,7 +93,7 @@ public final class InferenceView extends ScrollPane {
 
     private void showState(State state) {
         resultBox.getChildren().clear();
-        lemmaCheckBoxes.clear();
+
         switch (state) {
             case State.Idle _ ->
                     addText(
@@ -112,7 +110,7 @@ public final class InferenceView extends ScrollPane {
     private void showResult(ConfiguredModel subject, InferenceResult result) {
         var document = new InferenceDocument(result);
         var violationLines = model.violationsAtOtherBounds();
-        // The warnings with traces replace those that refer to the command line.
+        // The warnings with traces replace those of the report.
         var summaryViews =
                 ReportLine.of(subject, document.summaryReport()).stream()
                         .filter(line ->
@@ -124,63 +122,25 @@ public final class InferenceView extends ScrollPane {
         violationLines.forEach(
                 line -> resultBox.getChildren().add(new ReportLineView(line, openTrace)));
         if (!result.lemmas().isEmpty()) {
-            if (!violationLines.isEmpty()) {
+            if (result.outcome().failedExplorations().stream()
+                    .anyMatch(InferenceOutcome.Exploration::showsBug)) {
                 addText(
-                        "Fix this violation before you insert lemmas. At those bounds, a lemma may"
+                        "Fix the model before you insert lemmas. At those bounds, a lemma may"
                                 + " fail first and hide the bug.",
                         "why-text");
             }
             resultBox
                     .getChildren()
                     .add(
-                            new FlowPane(
-                                    8,
-                                    6,
-                                    createSelectionLink("Select all", true),
-                                    createSelectionLink("Select none", false)));
-        }
-        if (!result.lemmas().isEmpty() && !isSourceEditable.get()) {
-            addText(
-                    "To insert the lemmas into a built-in protocol, first save a copy on the Model"
-                            + " page.",
-                    "quiet");
-        }
-        for (var lemma : result.lemmas()) {
-            var detailsBox = new VBox(6);
-            detailsBox.getChildren().setAll(createLineViews(subject, document.lemmaReport(lemma)));
-            var lemmaPane = new TitledPane(lemma.name(), detailsBox);
-            lemmaPane.setGraphic(createLemmaCheckBox(lemma.name()));
-            lemmaPane.setMnemonicParsing(false);
-            lemmaPane.setAnimated(false);
-            lemmaPane.setMinWidth(0);
-            lemmaPane.setExpanded(lemma.equals(result.lemmas().getFirst()));
-            lemmaPane.getStyleClass().addAll("lemma", "dense");
-            resultBox.getChildren().add(lemmaPane);
+                            new LemmaChecklist(
+                                    result.lemmas(),
+                                    model.selectedLemmaNames(),
+                                    isSourceEditable.get(),
+                                    lemma ->
+                                            createLineViews(subject, document.lemmaReport(lemma))));
         }
         resultBox.getChildren().addAll(summaryViews.subList(1, summaryViews.size()));
         addText(subject.commandLine(), "why-code");
-    }
-
-    private Button createSelectionLink(String text, boolean isSelected) {
-        return Buttons.linkButton(
-                text, () -> lemmaCheckBoxes.forEach(it -> it.setSelected(isSelected)));
-    }
-
-    private CheckBox createLemmaCheckBox(String lemmaName) {
-        var checkBox = new CheckBox();
-        checkBox.setAccessibleText("Insert " + lemmaName);
-        var selectedNames = model.selectedLemmaNames();
-        checkBox.setSelected(selectedNames.contains(lemmaName));
-        checkBox.selectedProperty()
-                .subscribe(isSelected -> {
-                    if (isSelected) {
-                        selectedNames.add(lemmaName);
-                    } else {
-                        selectedNames.remove(lemmaName);
-                    }
-                });
-        lemmaCheckBoxes.add(checkBox);
-        return checkBox;
     }
 
     private List<ReportLineView> createLineViews(ConfiguredModel subject, ReportDocument document) {

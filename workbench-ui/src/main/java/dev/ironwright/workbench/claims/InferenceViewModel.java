@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.induct.InferenceCheck;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
@@ -101,38 +100,34 @@ public final class InferenceViewModel {
                 .toList();
     }
 
-    /// Returns a warning with a trace for each instance in which the inference found a property
-    /// to be false.
+    /// Returns a warning with a trace for each instance in which the inference found the model
+    /// or a lemma to fail.
     public List<ReportLine> violationsAtOtherBounds() {
         return state.get() instanceof State.Finished(var subject, var result)
-                ? result.unsafeExplorations().stream()
-                        .flatMap(exploration -> violationLine(subject, exploration).stream())
+                ? result.outcome().failedExplorations().stream()
+                        .map(exploration -> violationLine(subject, exploration))
                         .toList()
                 : List.of();
     }
 
-    private static Optional<ReportLine> violationLine(
+    private static ReportLine violationLine(
             ConfiguredModel subject, InferenceOutcome.Exploration exploration) {
-        return exploration
-                .violation()
-                .map(it -> new Verdict.Violated(it.property(), it.claimInstance(), it.trace()))
-                .map(verdict ->
-                        new ReportLine(
-                                ReportLine.Style.CAUTION,
-                                "Warning: "
-                                        + InferenceDocument.describeViolation(exploration)
-                                        + ".",
+        return new ReportLine(
+                ReportLine.Style.CAUTION,
+                "Warning: " + InferenceDocument.describeFailure(exploration) + ".",
+                InferenceDocument.traceOf(exploration)
+                        .map(trace ->
                                 DisplayedTrace.of(
-                                        subject.atBoundsOf(exploration.instance()), verdict),
-                                Optional.empty()));
+                                        subject.atBoundsOf(exploration.instance()), trace)),
+                Optional.empty());
     }
 
     /// Selects the lemmas that are not known to be false. If a property is violated at other
     /// bounds, none is selected, because a lemma would then fail first and hide that bug.
     private void showResult(ConfiguredModel subject, InferenceResult result) {
         selectedLemmaNames.clear();
-        var unsafeExplorations = result.unsafeExplorations();
-        if (unsafeExplorations.stream().allMatch(it -> it.violation().isEmpty())) {
+        var unsafeExplorations = result.outcome().failedExplorations();
+        if (unsafeExplorations.stream().noneMatch(InferenceOutcome.Exploration::showsBug)) {
             result.lemmas().forEach(lemma -> selectedLemmaNames.add(lemma.name()));
             unsafeExplorations.forEach(
                     it -> it.violatedClaims().forEach(selectedLemmaNames::remove));

@@ -12,10 +12,12 @@ import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
+import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableBooleanValue;
+import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
@@ -31,29 +33,37 @@ public final class ProofView extends ScrollPane {
     private final VBox resultBox = new VBox(6);
     private final Consumer<DisplayedTrace> openTrace;
     private final Consumer<Span> showSource;
+    private final ProofViewModel model;
+    private final ObservableBooleanValue isSourceEditable;
+    private final Button insertButton;
 
-    /// @param startProof starts a proof of the open model
+    /// @param startProof starts a proof of the open model, with inferred lemmas if given true
+    /// @param insertLemmas adds the selected lemmas to the model's source
     /// @param openTrace shows a trace
     /// @param showSource shows a line in the editor
     public ProofView(
             ProofViewModel model,
-            Runnable startProof,
+            Consumer<Boolean> startProof,
+            Runnable insertLemmas,
+            ObservableBooleanValue isSourceEditable,
             Consumer<DisplayedTrace> openTrace,
             Consumer<Span> showSource) {
+        this.model = model;
+        this.isSourceEditable = isSourceEditable;
         this.openTrace = openTrace;
         this.showSource = showSource;
-        var proveButton =
+        insertButton =
                 Buttons.labelledButton(
-                        Feather.PLAY,
-                        "Prove",
-                        "Prove the selected claims for all values of the bounds",
-                        startProof);
-        proveButton.setId("prove-claims");
-        proveButton.disableProperty().bind(model.isBusy());
-        var cancelButton =
-                Buttons.labelledButton(Feather.SQUARE, "Cancel", "Stop the proof", model::cancel);
-        cancelButton.setId("cancel-proof");
-        cancelButton.disableProperty().bind(model.isBusy().not());
+                        Feather.PLUS,
+                        "Insert into the model",
+                        "Add the selected lemmas to the protocol's class, and save",
+                        insertLemmas);
+        insertButton.setId("insert-proof-lemmas");
+        insertButton
+                .disableProperty()
+                .bind(
+                        Bindings.isEmpty(model.selectedLemmaNames())
+                                .or(Bindings.not(isSourceEditable)));
         var outdatedLabel =
                 wrappedLabel("This result predates your last changes.", "claims-remark");
         outdatedLabel.setId("proof-outdated");
@@ -64,7 +74,7 @@ public final class ProofView extends ScrollPane {
                         Panes.headingLabel("Do these claims hold for all bounds?"),
                         claimChoicesPane,
                         maximumChoicesPane,
-                        new HBox(8, proveButton, cancelButton),
+                        createButtons(startProof),
                         outdatedLabel,
                         resultBox);
         content.getStyleClass().add("why");
@@ -75,6 +85,30 @@ public final class ProofView extends ScrollPane {
         model.maximumChoicesProperty().subscribe(this::showMaximumChoices);
         model.outdatedProperty().subscribe(isOutdated -> Panes.setShown(outdatedLabel, isOutdated));
         model.stateProperty().subscribe(this::showState);
+    }
+
+    private FlowPane createButtons(Consumer<Boolean> startProof) {
+        var proveButton =
+                Buttons.labelledButton(
+                        Feather.PLAY,
+                        "Prove",
+                        "Prove the selected claims for all values of the bounds",
+                        () -> startProof.accept(false));
+        proveButton.setId("prove-claims");
+        proveButton.disableProperty().bind(model.isBusy());
+        var inferButton =
+                Buttons.labelledButton(
+                        Feather.ZAP,
+                        "Infer and prove",
+                        "Prove the selected claims from inferred lemmas, without the other claims",
+                        () -> startProof.accept(true));
+        inferButton.setId("infer-and-prove");
+        inferButton.disableProperty().bind(model.isBusy());
+        var cancelButton =
+                Buttons.labelledButton(Feather.SQUARE, "Cancel", "Stop the proof", model::cancel);
+        cancelButton.setId("cancel-proof");
+        cancelButton.disableProperty().bind(model.isBusy().not());
+        return new FlowPane(8, 6, proveButton, inferButton, cancelButton, insertButton);
     }
 
     private void showClaimChoices(List<Conjunct> choices) {
@@ -95,12 +129,14 @@ public final class ProofView extends ScrollPane {
 
     private void showState(State state) {
         resultBox.getChildren().clear();
+        Panes.setShown(insertButton, false);
         switch (state) {
             case State.Idle _ ->
                     addText(
                             "Proves the selected claims for any number of hosts, whatever bounds"
-                                    + " are set for the search. Invariants that are not selected"
-                                    + " serve as lemmas if they can be proved.",
+                                + " are set for the search. Invariants that are not selected serve"
+                                + " as lemmas if they can be proved. Infer and prove finds its own"
+                                + " lemmas instead.",
                             "quiet");
             case State.Running(var progressText) -> addText(progressText, "quiet");
             case State.Failed(var reason) -> addText(reason, "why-text");
@@ -109,8 +145,24 @@ public final class ProofView extends ScrollPane {
     }
 
     private void showResult(ConfiguredModel subject, ProofDocument document) {
-        for (var line : ReportLine.of(subject, document.fullReport(), subject.commandLine())) {
+        var report = document.summaryReport();
+        for (var line : ReportLine.of(subject, report, subject.commandLine())) {
             resultBox.getChildren().add(new ReportLineView(line, openTrace));
+        }
+        if (!document.inferredLemmas().isEmpty()) {
+            var heading = lineView(ReportLine.Style.HEADING, document.lemmasHeading());
+            var checklist =
+                    new LemmaChecklist(
+                            document.inferredLemmas(),
+                            model.selectedLemmaNames(),
+                            isSourceEditable.get(),
+                            lemma -> List.of(lineView(ReportLine.Style.CODE, lemma.javaSource())));
+            resultBox
+                    .getChildren()
+                    .addAll(
+                            report.conclusion().size() + report.warnings().size(),
+                            List.of(heading, checklist));
+            Panes.setShown(insertButton, true);
         }
         document.unsupportedLocation()
                 .ifPresent(span -> {
@@ -118,6 +170,10 @@ public final class ProofView extends ScrollPane {
                     link.setId("show-unsupported-line");
                     resultBox.getChildren().add(1, link);
                 });
+    }
+
+    private ReportLineView lineView(ReportLine.Style style, String text) {
+        return new ReportLineView(ReportLine.of(style, text), openTrace);
     }
 
     private void addText(String text, String styleClass) {

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.prover.ProofOutcome;
@@ -18,6 +19,8 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableSet;
 
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +40,8 @@ public final class ProofViewModel {
     private final BooleanBinding isBusy =
             Bindings.createBooleanBinding(() -> state.get() instanceof State.Running, state);
 
+    private final ObservableSet<String> selectedLemmaNames = FXCollections.observableSet();
+
     /// A `@Range` maximum that the user can let the proof assume.
     public record MaximumChoice(String boundName, long maximum, BooleanProperty isAssumed) {}
 
@@ -51,7 +56,7 @@ public final class ProofViewModel {
         /// The prover has a verdict.
         record Finished(ConfiguredModel subject, ProofDocument document) implements State {}
 
-        /// The prover could not run.
+        /// The prover could not run, or inferred lemmas could not be inserted.
         record Failed(String reason) implements State {}
     }
 
@@ -109,11 +114,11 @@ public final class ProofViewModel {
     }
 
     /// Returns the request for the selected claims and maximums.
-    public ProofRequest selectedRequest() {
+    public ProofRequest selectedRequest(boolean infersLemmas) {
         var selectedNames = InductionViewModel.selectedNames(claimChoices.get());
         boolean areAllSelected = selectedNames.size() == claimChoices.get().size();
         return ProofRequest.DEFAULT
-                .withProperties(areAllSelected ? List.of() : selectedNames)
+                .withProperties(areAllSelected && !infersLemmas ? List.of() : selectedNames)
                 .withKeptMaximums(
                         maximumChoices.get().stream()
                                 .filter(choice -> choice.isAssumed().get())
@@ -130,7 +135,7 @@ public final class ProofViewModel {
     }
 
     /// Starts a proof. The subject's bounds are used only to display traces.
-    public void prove(ConfiguredModel subject, ProofRequest request) {
+    public void prove(ConfiguredModel subject, ProofRequest request, boolean infersLemmas) {
         if (isBusy.get()) {
             return;
         }
@@ -143,16 +148,40 @@ public final class ProofViewModel {
         var attempt = new ProofAttempt(loadedModel, request);
         state.set(new State.Running("preparing"));
         job.start(
-                attempt::run,
+                (control, progressListener) ->
+                        attempt.runAndReport(infersLemmas, control, progressListener),
                 progressText -> state.set(new State.Running(progressText)),
-                report ->
-                        state.set(
-                                new State.Finished(
-                                        subject, new ProofDocument(report, loadedModel))),
+                document -> showResult(subject, document),
                 throwable ->
                         state.set(
                                 new State.Failed(
                                         InductionViewModel.reportFailure(throwable, threads))));
+    }
+
+    /// Selects the inferred lemmas only if they are proved.
+    private void showResult(ConfiguredModel subject, ProofDocument document) {
+        selectedLemmaNames.clear();
+        if (document.proofReport().isProved()) {
+            document.inferredLemmas().forEach(lemma -> selectedLemmaNames.add(lemma.name()));
+        }
+        state.set(new State.Finished(subject, document));
+    }
+
+    /// The names of the inferred lemmas to insert.
+    public ObservableSet<String> selectedLemmaNames() {
+        return selectedLemmaNames;
+    }
+
+    public List<InferredLemma> selectedLemmas() {
+        return state.get() instanceof State.Finished(var _, var document)
+                ? document.inferredLemmas().stream()
+                        .filter(lemma -> selectedLemmaNames.contains(lemma.name()))
+                        .toList()
+                : List.of();
+    }
+
+    public void showError(String reason) {
+        state.set(new State.Failed(reason));
     }
 
     public void cancel() {

@@ -132,6 +132,33 @@ class ProofWindowTest {
         }
     }
 
+    @Test
+    void oneButtonInfersAndProvesLemmasOfWhichTheSelectedAreInserted() throws IOException {
+        var source =
+                TURNSTILE
+                        .replace("Gate(int visitors)", "Gate(int visitors, int tickets, int coins)")
+                        .replace("Gate(0)", "Gate(0, 0, 0)")
+                        .replace(
+                                "self.visitors + 1",
+                                "self.tickets + 1, self.coins + 1, self.coins + 1");
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            openProofTab(window, source);
+            window.click("#prove-WithinCapacity");
+            window.click("#infer-and-prove");
+            var verdict = awaitVerdict(window);
+            assertTrue(verdict.startsWith("Proved: NeverNegative holds"), verdict);
+            window.screenshot("proof-inferred");
+            var proof = window.model().claims().proof();
+            var lemmas = Fx.call(proof::selectedLemmas);
+            window.click("#proof-result .lemma .check-box");
+            window.click("#insert-proof-lemmas");
+            window.await(proof.claimChoicesProperty(), choices -> choices.size() > 2);
+            var savedSource = Files.readString(folder.resolve("Turnstile.java"));
+            assertFalse(savedSource.contains("record " + lemmas.getFirst().name() + "("));
+            assertTrue(savedSource.contains("record " + lemmas.getLast().name() + "("));
+        }
+    }
+
     private void openProofTab(OpenWindow window, String source) throws IOException {
         window.open(Files.writeString(folder.resolve("Turnstile.java"), source).toString());
         window.press(KeyCode.CONTROL, KeyCode.DIGIT5);

@@ -54,7 +54,9 @@ record ClaimSelection(
     /// Classifies a model's claims.
     ///
     /// @throws IllegalArgumentException if a name is not that of a safety claim, or there is none
-    static ClaimSelection of(Model model, List<String> propertyNames) {
+    static ClaimSelection of(Model model, ProofRequest request) {
+        var propertyNames = request.propertyNames();
+        var lemmaNames = request.strategy().lemmaNames();
         var safetyClaims = Values.filter(model.claims(), SymbolicClaim::isSafetyClaim);
         var safetyNames = Values.map(safetyClaims, ClaimType::name);
         if (safetyClaims.isEmpty()) {
@@ -81,6 +83,7 @@ record ClaimSelection(
                         safetyClaims,
                         claim ->
                                 !requiredClaims.contains(claim)
+                                        && lemmaNames.orElse(safetyNames).contains(claim.name())
                                         && (claim.is(Invariant.class)
                                                 || claim.is(Witnessed.class)));
         var omittedClaims = new LinkedHashMap<String, String>();

@@ -44,6 +44,7 @@ final class Obligations {
     private final SymbolicModel model;
     private final TransitionSystem system;
     private final ObligationSolver solver;
+    private final boolean isBrief;
     private final Consumer<String> progressListener;
     private final Map<Key, Set<Property>> premisesByDischargedKey = new HashMap<>();
     private final Set<FailedAttempt> failedAttempts = new HashSet<>();
@@ -52,7 +53,12 @@ final class Obligations {
     private List<GuessedInvariant> guesses = List.of();
     private SymbolicState state;
 
-    Obligations(SymbolicModel model, ObligationSolver solver, Consumer<String> progressListener) {
+    Obligations(
+            SymbolicModel model,
+            ObligationSolver solver,
+            boolean isBrief,
+            Consumer<String> progressListener) {
+        this.isBrief = isBrief;
         this.model = model;
         this.solver = solver;
         this.progressListener = progressListener;
@@ -165,7 +171,8 @@ final class Obligations {
     }
 
     private boolean discharge(
-            Key key, Set<Property> premises, Effort effort, Supplier<Term> violation) {
+            Key key, Set<Property> premises, Effort requestedEffort, Supplier<Term> violation) {
+        var effort = isBrief ? Effort.LOW : requestedEffort;
         if (isDischarged(key, premises)) {
             return true;
         }

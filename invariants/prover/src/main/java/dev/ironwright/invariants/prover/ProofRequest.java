@@ -18,20 +18,32 @@ import java.util.Optional;
 /// @param seed the solver's random seed
 /// @param emitDirectory the directory that receives each solver query as an SMT-LIB file
 /// @param timeLimit the time after which the proof is abandoned; it affects no other result
-/// @param searchesCounterexamples whether a failed proof is followed by a search for a concrete
-///     counterexample
 public record ProofRequest(
         List<String> propertyNames,
         Scope scope,
         int seed,
         Optional<Path> emitDirectory,
         Duration timeLimit,
-        boolean searchesCounterexamples) {
+        Strategy strategy) {
 
     /// All safety claims, for all values of the bounds, in at most ten minutes.
     public static final ProofRequest DEFAULT =
             new ProofRequest(
-                    List.of(), Scope.ALL, 0, Optional.empty(), Duration.ofMinutes(10), true);
+                    List.of(),
+                    Scope.ALL,
+                    0,
+                    Optional.empty(),
+                    Duration.ofMinutes(10),
+                    new Strategy(Optional.empty(), false, true));
+
+    /// The means that a proof may use.
+    ///
+    /// @param lemmaNames the only invariants that may serve as lemmas; empty to allow all
+    /// @param isBrief whether the solver gives up on obligations that are not easy
+    /// @param searchesCounterexamples whether a failed proof is followed by a search for a
+    ///     concrete counterexample
+    public record Strategy(
+            Optional<List<String>> lemmaNames, boolean isBrief, boolean searchesCounterexamples) {}
 
     /// Restrictions on the configurations that a proof covers.
     ///
@@ -55,8 +67,7 @@ public record ProofRequest(
     }
 
     public ProofRequest withProperties(List<String> claimNames) {
-        return new ProofRequest(
-                claimNames, scope, seed, emitDirectory, timeLimit, searchesCounterexamples);
+        return new ProofRequest(claimNames, scope, seed, emitDirectory, timeLimit, strategy);
     }
 
     public ProofRequest withKeptMaximums(List<String> boundNames) {
@@ -72,36 +83,28 @@ public record ProofRequest(
     }
 
     private ProofRequest withScope(Scope newScope) {
-        return new ProofRequest(
-                propertyNames, newScope, seed, emitDirectory, timeLimit, searchesCounterexamples);
+        return new ProofRequest(propertyNames, newScope, seed, emitDirectory, timeLimit, strategy);
     }
 
     public ProofRequest withSeed(int solverSeed) {
         return new ProofRequest(
-                propertyNames,
-                scope,
-                solverSeed,
-                emitDirectory,
-                timeLimit,
-                searchesCounterexamples);
+                propertyNames, scope, solverSeed, emitDirectory, timeLimit, strategy);
     }
 
     public ProofRequest withEmitDirectory(Path directory) {
         return new ProofRequest(
-                propertyNames,
-                scope,
-                seed,
-                Optional.of(directory),
-                timeLimit,
-                searchesCounterexamples);
+                propertyNames, scope, seed, Optional.of(directory), timeLimit, strategy);
     }
 
     public ProofRequest withTimeLimit(Duration limit) {
-        return new ProofRequest(
-                propertyNames, scope, seed, emitDirectory, limit, searchesCounterexamples);
+        return new ProofRequest(propertyNames, scope, seed, emitDirectory, limit, strategy);
     }
 
     public ProofRequest withCounterexampleSearch(boolean enabled) {
-        return new ProofRequest(propertyNames, scope, seed, emitDirectory, timeLimit, enabled);
+        return withStrategy(new Strategy(strategy.lemmaNames, strategy.isBrief, enabled));
+    }
+
+    public ProofRequest withStrategy(Strategy newStrategy) {
+        return new ProofRequest(propertyNames, scope, seed, emitDirectory, timeLimit, newStrategy);
     }
 }

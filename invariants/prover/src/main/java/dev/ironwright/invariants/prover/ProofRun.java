@@ -147,7 +147,7 @@ final class ProofRun {
         }
     }
 
-    private ModelSizes sizesOf(Model model) {
+    static ModelSizes sizesOf(Loaded loadedModel, ProofRequest request, Model model) {
         var scope = request.scope();
         var baseSettings =
                 new HashMap<>(loadedModel.variant().map(Variant::settings).orElse(Map.of()));
@@ -163,9 +163,11 @@ final class ProofRun {
     private ProofOutcome prove(Evaluator evaluator) {
         var sizes =
                 sizesOf(
+                        loadedModel,
+                        request,
                         ClaimSelection.withProofOnlyClaims(
                                 loadedModel.model(), evaluator.sources()));
-        var selection = ClaimSelection.of(sizes.model(), request.propertyNames());
+        var selection = ClaimSelection.of(sizes.model(), request);
         omittedClaims.putAll(selection.omittedClaims());
         var scope = request.scope();
         var bounds =
@@ -192,7 +194,7 @@ final class ProofRun {
             generatedInvariants = Values.map(search.guesses(), GuessedInvariant::name);
             return new ProofOutcome.Proved();
         }
-        if (!request.searchesCounterexamples()) {
+        if (!request.strategy().searchesCounterexamples()) {
             return new Undecided(Undecided.Cause.SOLVER, openObligation, List.of());
         }
 
@@ -257,7 +259,8 @@ final class ProofRun {
                         request.seed(),
                         request.emitDirectory(),
                         budget::isExhausted);
-        var obligations = new Obligations(model, solver, progressListener);
+        var obligations =
+                new Obligations(model, solver, request.strategy().isBrief(), progressListener);
         solverCallCount = solver::queryCount;
         obligationCount = obligations::dischargedCount;
         var search = new ProofSearch(obligations, claims, requiredClaims, guessGroups);

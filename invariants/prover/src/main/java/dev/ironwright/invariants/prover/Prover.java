@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.prover.source.SourceIndex;
+import dev.ironwright.invariants.prover.validation.ModelSizes;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ResolvedSources;
 import dev.ironwright.protocols.model.Model;
@@ -71,6 +72,11 @@ public final class Prover {
                                 ClaimSelection.withProofOnlyClaims(
                                         model,
                                         new SourceIndex(sources, model.type().getClassLoader())));
+    }
+
+    /// Returns the sizes that a proof covers, of the model with its proof-only claims.
+    public static ModelSizes coveredSizes(Loaded loadedModel, ProofRequest request) {
+        return ProofRun.sizesOf(loadedModel, request, modelWithProofOnlyClaims(loadedModel));
     }
 
     /// Waits for the outcome. Returns empty if the task keeps running after it should have stopped.

@@ -45,6 +45,10 @@ public final class ProveCommand implements Command {
                                         "NAME",
                                         "a claim to prove; the other invariants serve as lemmas",
                                         "(may be repeated; default: all safety claims)"),
+                                OptionSpecs.flagOption(
+                                        "--infer",
+                                        "infers and prints the lemmas, and uses no other claims",
+                                        "(default properties: all invariants)"),
                                 OptionSpecs.repeatableOption(
                                         "--keep-maximum",
                                         "NAME",
@@ -73,6 +77,7 @@ public final class ProveCommand implements Command {
                                 OptionSpecs.formatOption()),
                         List.of(
                                 "prove lock",
+                                "prove lock --infer --property MutualExclusion",
                                 "prove paxos-proof --property Agreement --emit obligations"))
                 .addPositional(OptionSpecs.modelParameter());
     }
@@ -90,19 +95,22 @@ public final class ProveCommand implements Command {
             printHeader(modelChoice, options, console);
         }
         var control = new Control();
-        var report =
+        var document =
                 TerminalRunner.run(
                         console,
                         control,
                         progressLine ->
-                                attempt.run(control, text -> progressLine.print(() -> text)));
-        var document = new ProofDocument(report, loadedModel);
+                                attempt.runAndReport(
+                                        options.hasOption("--infer"),
+                                        control,
+                                        text -> progressLine.print(() -> text)));
+
         if (isJsonOutput) {
             console.print(Json.serialize(ProofJson.of(modelChoice.modelName(), document)));
         } else {
             printReport(document, console);
         }
-        return exitCode(report.outcome(), expectedVerdict, console);
+        return exitCode(document.proofReport().outcome(), expectedVerdict, console);
     }
 
     private static ProofRequest parseRequest(ParsedOptions options, ModelChoice modelChoice) {
@@ -155,6 +163,9 @@ public final class ProveCommand implements Command {
                         .addArgument(modelChoice.modelName())
                         .addClassPath(modelChoice.classPath())
                         .addBoundSettings(modelChoice.boundSettings());
+        if (options.hasOption("--infer")) {
+            rerunCommand.addArgument("--infer");
+        }
         for (var option : List.of("--property", "--keep-maximum")) {
             rerunCommand.addRepeatedOption(option, options.allValues(option));
         }

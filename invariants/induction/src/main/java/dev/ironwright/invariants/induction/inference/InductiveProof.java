@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.inference;
 
+import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.lemma.LemmaPrinter;
@@ -85,13 +86,21 @@ final class InductiveProof {
                                 .filter(it -> !it.equals(violation))
                                 .distinct()
                                 .toList();
+                var query = prover.inductionQuery(goal, lemmas);
+                var knownAssumptions =
+                        query.excludedFormulas().stream()
+                                .filter(it -> !removableAssumptions.contains(it))
+                                .toList();
+                // Minimization keeps an assumption that merely makes the query easier.
+                if (prover.problem().solver().solve(query.withExclusions(knownAssumptions))
+                        instanceof SolverResult.Unsatisfiable) {
+                    continue;
+                }
                 var unsatCore =
                         new HashSet<>(
                                 prover.problem()
                                         .solver()
-                                        .minimizeUnsatCore(
-                                                prover.inductionQuery(goal, lemmas),
-                                                removableAssumptions));
+                                        .minimizeUnsatCore(query, removableAssumptions));
                 otherGoals.stream()
                         .filter(it -> unsatCore.remove(prover.violationFormula(it)))
                         .forEach(dependencies::add);
@@ -138,14 +147,21 @@ final class InductiveProof {
         return Objects.requireNonNull(namesByGoal.get(goal));
     }
 
-    /// Returns the names of the lemmas that are false in a state of a sample.
-    List<String> lemmasViolatedIn(StateSample sample) {
-        return lemmas.stream()
-                .filter(lemma ->
-                        sample.findSatisfyingState(lemma.violationFormula(sample)).isPresent()
-                                || lemma.hasEvaluationError())
-                .map(lemma -> goalName(new ProofGoal.HelperLemma(lemma)))
-                .toList();
+    /// Evaluates the lemmas in the states of a sample.
+    InferenceOutcome.Exploration validateIn(StateSample sample) {
+        var violatedNames = new ArrayList<String>();
+        Optional<Trace> trace = Optional.empty();
+        for (var lemma : lemmas) {
+            var stateIndex = sample.findSatisfyingState(lemma.violationFormula(sample));
+            var name = goalName(new ProofGoal.HelperLemma(lemma));
+            if (stateIndex.isPresent() && trace.isEmpty()) {
+                trace = Optional.of(sample.traceTo(stateIndex.getAsInt()));
+                violatedNames.addFirst(name);
+            } else if (stateIndex.isPresent() || lemma.hasEvaluationError()) {
+                violatedNames.add(name);
+            }
+        }
+        return InferenceOutcome.Exploration.of(sample, violatedNames, trace);
     }
 
     InferenceOutcome.Inductive toOutcome(InferenceOutcome.Evidence evidence) {

@@ -3,9 +3,12 @@ package dev.ironwright.invariants.induction.inference;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
+import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Mistake;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,12 +72,39 @@ public sealed interface InferenceOutcome {
     /// @param isComplete whether these are all reachable states
     /// @param violatedClaims the properties and lemmas that are false in one of them
     /// @param violation the trace to a state in which a property is false
+    /// @param error an error of a step or property
+    /// @param trace an execution that violates the first of the claims, or leads to the error
     record Exploration(
             Instance instance,
             int stateCount,
             boolean isComplete,
             List<String> violatedClaims,
-            Optional<Violated> violation) {}
+            Optional<Violated> violation,
+            Optional<Mistake> error,
+            Optional<Trace> trace) {
+
+        static Exploration of(
+                StateSample sample, List<String> violatedLemmas, Optional<Trace> trace) {
+            return new Exploration(
+                    sample.instance(),
+                    sample.stateCount(),
+                    sample.isComplete(),
+                    violatedLemmas,
+                    Optional.empty(),
+                    Optional.empty(),
+                    trace);
+        }
+
+        /// Returns whether a property, a lemma or the model's code failed.
+        public boolean hasFailed() {
+            return !violatedClaims.isEmpty() || error.isPresent();
+        }
+
+        /// Returns whether the failure is one of the model, rather than of a lemma.
+        public boolean showsBug() {
+            return violation.isPresent() || error.isPresent();
+        }
+    }
 
     /// A reachable state violates a property.
     record Violated(String property, Claim claimInstance, Trace trace)
@@ -94,8 +124,32 @@ public sealed interface InferenceOutcome {
     /// The inference did not finish.
     ///
     /// @param counterexample the counterexample that a simpler form of lemmas could not exclude
-    record Unknown(String reason, Optional<InductionCounterexample> counterexample)
-            implements InferenceOutcome {}
+    /// @param unsafeInstances the nearby instances in which the model fails
+    record Unknown(
+            String reason,
+            Optional<InductionCounterexample> counterexample,
+            List<Exploration> unsafeInstances)
+            implements InferenceOutcome {
+        public Unknown(String reason, Optional<InductionCounterexample> counterexample) {
+            this(reason, counterexample, List.of());
+        }
+    }
+
+    /// Returns the explorations at other bounds in which the model or a lemma fails, those of
+    /// the model first.
+    default List<Exploration> failedExplorations() {
+        List<Exploration> explorations =
+                switch (this) {
+                    case Inductive it -> it.evidence().validationExplorations();
+                    case NoInvariant it -> it.unsafeInstances();
+                    case Unknown it -> it.unsafeInstances();
+                    case Violated _ -> List.of();
+                };
+        return explorations.stream()
+                .filter(Exploration::hasFailed)
+                .sorted(Comparator.comparing(it -> !it.showsBug()))
+                .toList();
+    }
 
     /// Returns the verdict in reports.
     default String verdict() {

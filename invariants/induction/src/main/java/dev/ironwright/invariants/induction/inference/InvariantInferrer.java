@@ -1,5 +1,8 @@
 package dev.ironwright.invariants.induction.inference;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Streams;
+
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
@@ -17,10 +20,10 @@ import dev.ironwright.invariants.induction.sample.NearbyBounds;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.protocols.model.MistakeException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +38,7 @@ import java.util.stream.Stream;
 /// properties in increasingly rich languages, and tests the lemmas at other bounds.
 public final class InvariantInferrer {
     private static final long FIRST_SEARCH_MAX_STATES = 100_000;
-    private static final int VALIDATION_INSTANCE_COUNT = 2;
+    private static final Duration MIN_OPTIONAL_PHASE_TIME = Duration.ofSeconds(15);
     private static final int MAX_TRAINING_STATES = 80_000;
 
     private static final int MAX_RETRIES = 2;
@@ -47,7 +50,8 @@ public final class InvariantInferrer {
     private final JavaSourceFormatter javaText;
     private final Set<String> usedNames;
     private final List<StateSample> trainingSamples = new ArrayList<>();
-    private final List<InferenceOutcome.Exploration> unsafeInstances = new ArrayList<>();
+    private final InstanceSamples otherSamples = new InstanceSamples();
+    private final Optional<ProofTarget> proofTarget;
     private Optional<Instance> refutedInstance = Optional.empty();
     private volatile @Nullable InferenceOutcome outcome;
     private volatile Optional<InferenceOutcome.InductionCounterexample> lastCounterexample =
@@ -57,12 +61,15 @@ public final class InvariantInferrer {
 
     /// @param instance the instance with only the properties and constraints as its claims
     /// @param usedNames the names that new records must not have
+    /// @param proofTarget the proof that replaces the validation of the lemmas, if any
     public InvariantInferrer(
             Instance instance,
             InferenceRequest request,
             TimeBudget budget,
             Set<String> usedNames,
+            Optional<ProofTarget> proofTarget,
             Consumer<String> progressListener) {
+        this.proofTarget = proofTarget;
         this.instance = instance;
         this.request = request;
         this.budget = budget;
@@ -76,7 +83,8 @@ public final class InvariantInferrer {
         var publishedOutcome = outcome;
         return publishedOutcome != null
                 ? publishedOutcome
-                : new InferenceOutcome.Unknown(budget.undecidedReason(), lastCounterexample);
+                : new InferenceOutcome.Unknown(
+                        budget.undecidedReason(), lastCounterexample, otherSamples.failures());
     }
 
     public void run() {
@@ -92,12 +100,28 @@ public final class InvariantInferrer {
         if (outcome != null) {
             return;
         }
+        sample.failure()
+                .ifPresent(failure -> {
+                    throw failure.mistake().asException();
+                });
         progressListener.accept("type-correct states and steps");
         var observedValues = new ObservedValues(() -> sample);
         var problem =
                 InductionProblem.withLargestDomains(instance, observedValues, request.limits());
         var prover = new Prover(problem, observedValues, request.limits(), request.propertyNames());
         collectTrainingSamples(sample);
+        if (proofTarget.isPresent() && otherSamples.hasViolation()) {
+            outcome =
+                    new InferenceOutcome.Unknown(
+                            "a property is violated at other bounds",
+                            Optional.empty(),
+                            otherSamples.failures());
+            return;
+        }
+        strengthen(prover, reachability);
+    }
+
+    private void strengthen(Prover prover, ReachabilityResult reachability) {
         boolean gaveUp = false;
         InferenceFailure failure = null;
         var stageSearches =
@@ -110,10 +134,13 @@ public final class InvariantInferrer {
             prover.forgetProofs();
             var closure = search.run(List.of(prover));
             if (closure.unprovedGoal().isEmpty()) {
-                generalizeLemmas(
+                var result =
                         new LemmaGeneralizer.InductiveLemmas(
-                                search, List.of(prover), closure.neededLemmas(), Optional.empty()),
-                        stageSearches.subList(stageIndex + 1, stageSearches.size()));
+                                search, List.of(prover), closure.neededLemmas(), Optional.empty());
+                var richerSearches = stageSearches.subList(stageIndex + 1, stageSearches.size());
+                proofTarget.ifPresentOrElse(
+                        target -> refineLemmas(result, richerSearches, target),
+                        () -> generalizeLemmas(result, richerSearches));
                 return;
             }
             var unprovedGoal = closure.unprovedGoal().get();
@@ -139,10 +166,10 @@ public final class InvariantInferrer {
     private void collectTrainingSamples(StateSample sample) {
         progressListener.accept("exploring other bounds");
         trainingSamples.add(sample);
-        for (var otherInstance : new NearbyBounds(instance).trainingInstances()) {
+        for (var otherInstance : covered(new NearbyBounds(instance).trainingInstances().stream())) {
             if (trainingSamples.stream().mapToInt(StateSample::stateCount).sum()
                     < MAX_TRAINING_STATES) {
-                sampleIfSafe(otherInstance).ifPresent(trainingSamples::add);
+                otherSamples.sampleIfSafe(otherInstance).ifPresent(trainingSamples::add);
             }
         }
     }
@@ -189,11 +216,12 @@ public final class InvariantInferrer {
                                 ? new InferenceOutcome.Unknown(
                                         "too many lemmas were tried. Add helper methods or"
                                             + " invariants that express the protocol's key ideas",
-                                        lastCounterexample)
+                                        lastCounterexample,
+                                        otherSamples.failures())
                                 : new InferenceOutcome.NoInvariant(
                                         lastCounterexample.orElseThrow(),
                                         reachability,
-                                        List.copyOf(unsafeInstances));
+                                        otherSamples.failures());
         outcome = failureOutcome.apply(firstReachability);
         if (firstReachability instanceof ReachabilityResult.Unknown
                 && request.searchPlan().maxStates() > FIRST_SEARCH_MAX_STATES) {
@@ -226,43 +254,70 @@ public final class InvariantInferrer {
         outcome = new InferenceOutcome.Violated(violation.property(), violation.tuple(), trace);
     }
 
-    /// Returns a sample of the reachable states of another instance of the model. Returns
-    /// empty if a sampled state violates a property, because lemmas must not be learned from
-    /// an unsafe instance.
-    private Optional<StateSample> sampleIfSafe(Instance otherInstance) {
-        var sample = new StateSample(otherInstance);
-        if (sample.violationTrace().isEmpty()) {
-            return Optional.of(sample);
-        }
-        try {
-            var trace = sample.violationTrace().get();
-            var violation =
-                    new StateClaims(otherInstance)
-                            .violation(trace.last())
-                            .map(it ->
-                                    new InferenceOutcome.Violated(
-                                            it.property(), it.tuple(), trace));
-            unsafeInstances.add(
-                    new InferenceOutcome.Exploration(
-                            sample.instance(),
-                            sample.stateCount(),
-                            sample.isComplete(),
-                            violation.map(InferenceOutcome.Violated::property).stream().toList(),
-                            violation));
-        } catch (MistakeException _) {
-            // A claim fails to evaluate, so the model does not support these bounds.
-        }
-        return Optional.empty();
+    /// Omits the base instance, and those that the proof does not cover.
+    private List<Instance> covered(Stream<Instance> instances) {
+        return instances
+                .filter(it -> !it.bounds().equals(instance.bounds()))
+                .filter(it -> proofTarget.map(target -> target.covers().test(it)).orElse(true))
+                .toList();
     }
 
-    private static InferenceOutcome.Exploration toExploration(
-            StateSample sample, List<String> violatedClaims) {
-        return new InferenceOutcome.Exploration(
-                sample.instance(),
-                sample.stateCount(),
-                sample.isComplete(),
-                violatedClaims,
-                Optional.empty());
+    private void refineLemmas(
+            LemmaGeneralizer.InductiveLemmas firstResult,
+            List<Supplier<InvariantStrengthening>> richerSearches,
+            ProofTarget target) {
+        publishCandidate(firstResult);
+        var nearbyBounds = new NearbyBounds(instance);
+        var validationInstances =
+                covered(
+                        nearbyBounds.validationInstances().stream()
+                                .limit(nearbyBounds.requiredValidationCount()));
+        var nearbyInstances =
+                covered(
+                        Streams.concat(
+                                trainingSamples.stream()
+                                        .limit(LemmaGeneralizer.MAX_PROVERS)
+                                        .map(StateSample::instance),
+                                target.nearbyInstances().stream(),
+                                validationInstances.stream()));
+        var refinement =
+                new LemmaRefinement(
+                        firstResult, richerSearches, otherSamples, request, progressListener);
+        var result =
+                refinement.run(
+                        validationInstances,
+                        new ProofTarget(
+                                target.covers(),
+                                nearbyInstances,
+                                target.largeInstances(),
+                                target.isProvedWith()),
+                        it -> target.isProvedWith().test(publishCandidate(it).lemmas()),
+                        budget);
+        publishCandidate(result);
+    }
+
+    private InferenceOutcome.Inductive publishCandidate(
+            LemmaGeneralizer.InductiveLemmas candidate) {
+        refutedInstance = candidate.refutedInstance();
+        var proof =
+                new InductiveProof(candidate.provers(), candidate.lemmas(), javaText, usedNames);
+        var validations =
+                refutedInstance.flatMap(otherSamples::sampleIfSafe).map(proof::validateIn).stream()
+                        .toList();
+        var result =
+                proof.toOutcome(collectEvidence(proof, candidate.search(), validations, false));
+        outcome = result;
+        return result;
+    }
+
+    /// Runs a task that only improves the presentation, for a fraction of the time spent so far.
+    /// Returns whether it finished.
+    private boolean runOptionalPhase(String description, Runnable task) {
+        progressListener.accept(description);
+        var timeLimit = Comparators.max(MIN_OPTIONAL_PHASE_TIME, budget.elapsed().dividedBy(4));
+        return HangGuard.runWithinBudget(
+                budget.subBudget(Comparators.min(timeLimit, budget.remaining().dividedBy(4))),
+                task);
     }
 
     /// Adapts the inferred lemmas to larger instances of the model, removes unneeded lemmas,
@@ -287,13 +342,12 @@ public final class InvariantInferrer {
         var provers = extendedResult.provers();
         var lemmas = extendedResult.lemmas();
         refutedInstance = extendedResult.refutedInstance();
-        var validationInstances = new NearbyBounds(instance).validationInstances().iterator();
+        var nearbyBounds = new NearbyBounds(instance);
         for (int attempt = 0; ; attempt++) {
-            progressListener.accept("removing lemmas that are not needed");
+
             var pruning = new LemmaPruning(provers, lemmas);
             boolean isMinimal =
-                    HangGuard.runWithinBudget(
-                            budget.subBudget(budget.remaining().dividedBy(2)), pruning::run);
+                    runOptionalPhase("removing lemmas that are not needed", pruning::run);
             var proof =
                     new InductiveProof(
                             provers,
@@ -302,29 +356,33 @@ public final class InvariantInferrer {
                             usedNames);
             publishOutcome(proof, search, List.of(), isMinimal);
             progressListener.accept("exploring bounds that were not learned from");
-            var samples = new ArrayList<StateSample>();
-            while (samples.size() < VALIDATION_INSTANCE_COUNT && validationInstances.hasNext()) {
-                sampleIfSafe(validationInstances.next()).ifPresent(samples::add);
+            var validations = new ArrayList<InferenceOutcome.Exploration>();
+            var refutingSamples = new ArrayList<StateSample>();
+            for (var otherInstance : nearbyBounds.validationInstances()) {
+                if (validations.size() == nearbyBounds.requiredValidationCount()) {
+                    break;
+                }
+                var sample = otherSamples.sampleIfSafe(otherInstance);
+                if (sample.isPresent() && !search.samples().contains(sample.get())) {
+                    validations.add(proof.validateIn(sample.get()));
+                    if (validations.getLast().hasFailed()) {
+                        refutingSamples.add(sample.get());
+                    }
+                }
+                outcome = proof.toOutcome(collectEvidence(proof, search, validations, isMinimal));
             }
-            var validations =
-                    samples.stream()
-                            .map(it -> toExploration(it, proof.lemmasViolatedIn(it)))
-                            .toList();
-            outcome = proof.toOutcome(collectEvidence(proof, search, validations, isMinimal));
-            progressListener.accept("dependencies between lemmas");
-            HangGuard.runWithinBudget(
-                    budget.subBudget(budget.remaining().dividedBy(2)), proof::computeDependencies);
-            outcome = proof.toOutcome(collectEvidence(proof, search, validations, isMinimal));
-            if (attempt == MAX_RETRIES
-                    || validations.stream().allMatch(it -> it.violatedClaims().isEmpty())) {
-                return;
+            var evidence = collectEvidence(proof, search, validations, isMinimal);
+            if (attempt < MAX_RETRIES && !refutingSamples.isEmpty()) {
+                refutingSamples.forEach(search::addSample);
+                var closure = search.run(provers);
+                if (closure.unprovedGoal().isEmpty()) {
+                    lemmas = closure.neededLemmas();
+                    continue;
+                }
             }
-            samples.forEach(search::addSample);
-            var closure = search.run(provers);
-            if (closure.unprovedGoal().isPresent()) {
-                return;
-            }
-            lemmas = closure.neededLemmas();
+            runOptionalPhase("dependencies between lemmas", proof::computeDependencies);
+            outcome = proof.toOutcome(evidence);
+            return;
         }
     }
 
@@ -344,8 +402,10 @@ public final class InvariantInferrer {
             boolean isMinimal) {
         return new InferenceOutcome.Evidence(
                 proof.provers().stream().map(it -> it.problem().space().instance()).toList(),
-                search.samples().stream().map(it -> toExploration(it, List.of())).toList(),
-                Stream.concat(validations.stream(), unsafeInstances.stream()).toList(),
+                search.samples().stream()
+                        .map(it -> InferenceOutcome.Exploration.of(it, List.of(), Optional.empty()))
+                        .toList(),
+                Stream.concat(validations.stream(), otherSamples.failures().stream()).toList(),
                 refutedInstance,
                 isMinimal);
     }

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 /// A small instance often has an invariant in a simpler language than the protocol needs in
 /// general. If a larger instance has none in that language, the next language is tried.
 final class LemmaGeneralizer {
-    private static final int MAX_PROVERS = 12;
+    static final int MAX_PROVERS = 12;
     private static final int TIME_LIMIT_DIVISOR = 40;
     private static final int RICHER_LANGUAGE_TIME_FACTOR = 3;
     private static final int MAX_DOMAIN_VALUES = 5_000;
@@ -96,7 +96,8 @@ final class LemmaGeneralizer {
         for (var sample : samples) {
             var prover =
                     provers.size() < MAX_PROVERS
-                            ? proversBySample.computeIfAbsent(sample, this::createProver)
+                            ? proversBySample.computeIfAbsent(
+                                    sample, it -> createProver(it, request))
                             : Optional.<Prover>empty();
             if (prover.isEmpty() || provers.contains(prover.get())) {
                 continue;
@@ -122,7 +123,8 @@ final class LemmaGeneralizer {
         }
     }
 
-    private Optional<Prover> createProver(StateSample sample) {
+    /// Returns a prover for the instance of a sample, unless that is too large.
+    static Optional<Prover> createProver(StateSample sample, InferenceRequest request) {
         var requestedLimits = request.limits();
         var limits =
                 new InductionLimits(

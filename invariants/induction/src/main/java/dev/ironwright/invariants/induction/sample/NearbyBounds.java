@@ -63,7 +63,14 @@ public record NearbyBounds(Instance baseInstance) {
     /// Returns instances that are not among the training instances, larger ones first.
     public List<Instance> validationInstances() {
         var incrementMaps = new ArrayList<Map<String, Integer>>();
-        incrementMaps.add(Maps.toMap(adjustableBoundNames(), _ -> 1));
+        var raisableNames =
+                adjustableBoundNames().stream()
+                        .filter(name ->
+                                instantiate(adjustedSettings(Map.of(name, 1), 0))
+                                        .findAny()
+                                        .isPresent())
+                        .toList();
+        incrementMaps.add(Maps.toMap(raisableNames, _ -> 1));
         for (int increment : new int[] {2, 3, -1, -2}) {
             adjustableBoundNames()
                     .forEach(boundName -> incrementMaps.add(Map.of(boundName, increment)));
@@ -73,6 +80,12 @@ public record NearbyBounds(Instance baseInstance) {
                         incrementMaps.stream().map(increments -> adjustedSettings(increments, 0)))
                 .filter(instance -> !trainingBounds.contains(instance.bounds()))
                 .toList();
+    }
+
+    /// Returns how many of the first validation instances suffice to raise all bounds
+    /// together, and each one separately.
+    public int requiredValidationCount() {
+        return 1 + adjustableBoundNames().size();
     }
 
     private Map<String, Object> boundValues() {

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.induction.sample;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.protocols.model.Instance;
@@ -32,7 +33,9 @@ public final class StateSample implements FactTable {
     private final List<int[]> factIdsByState = new ArrayList<>();
     private final List<BitSet> statesByFact = new ArrayList<>();
     private final Map<Formula, BitSet> statesByFactSet = new HashMap<>();
+    private final List<StateWalker.StateNode> states = new ArrayList<>();
     private final boolean isComplete;
+    private Optional<Verdict.Failed> failure = Optional.empty();
     private Optional<StateWalker.StateNode> violatingState = Optional.empty();
 
     /// Explores an instance, and checks its invariants in each state.
@@ -42,7 +45,7 @@ public final class StateSample implements FactTable {
         var queue = new ArrayDeque<StateWalker.StateNode>();
         initialStates.stream().filter(this::addState).forEach(queue::add);
         while (!queue.isEmpty() && factIdsByState.size() < MAX_BREADTH_FIRST_STATES) {
-            walker.successors(queue.remove()).stream().filter(this::addState).forEach(queue::add);
+            successorsOf(queue.remove()).stream().filter(this::addState).forEach(queue::add);
         }
         isComplete = queue.isEmpty() && !walker.modelCodeFailed();
         var random = new SplittableRandom(1);
@@ -58,7 +61,7 @@ public final class StateSample implements FactTable {
         var weightsByKey = new HashMap<Object, Double>();
         var state = startState;
         for (int walkLength = 1; walkLength < MAX_WALK_LENGTH; walkLength++) {
-            var successors = walker.successors(state);
+            var successors = successorsOf(state);
             if (successors.isEmpty()) {
                 return walkLength;
             }
@@ -98,10 +101,37 @@ public final class StateSample implements FactTable {
             statesByFact.get(factId).set(factIdsByState.size());
         }
         factIdsByState.add(factIds);
+        states.add(state);
         if (violatingState.isEmpty() && walker.violatesInvariant(state)) {
             violatingState = Optional.of(state);
+            recordFirstError(state);
         }
         return true;
+    }
+
+    private List<StateWalker.StateNode> successorsOf(StateWalker.StateNode state) {
+        var successors = walker.successors(state);
+        recordFirstError(state);
+        return successors;
+    }
+
+    private void recordFirstError(StateWalker.StateNode state) {
+        if (failure.isEmpty()) {
+            failure =
+                    walker.firstError()
+                            .map(error ->
+                                    new Verdict.Failed(error, Optional.of(walker.traceTo(state))));
+        }
+    }
+
+    /// Returns the first error of a step or claim, with the execution that leads to it.
+    public Optional<Verdict.Failed> failure() {
+        return failure;
+    }
+
+    /// Returns an execution that reaches a state.
+    public Trace traceTo(int stateIndex) {
+        return walker.traceTo(states.get(stateIndex));
     }
 
     /// Returns the number of states.

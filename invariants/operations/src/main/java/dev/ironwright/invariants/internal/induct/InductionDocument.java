@@ -276,13 +276,23 @@ public record InductionDocument(InductionReport inductionReport) {
                     out.addText(
                             "The state is unreachable within the bounds (%s explored)."
                                             .formatted(formatCount(stateCount, "state"))
-                                    + " Strengthen the invariants to exclude it.");
+                                    + (PacketOrder.isIgnoredIn(instance)
+                                            ? ""
+                                            : " Strengthen the invariants to exclude it."));
             case ReachabilityResult.Unknown(var reason) ->
                     out.addText("Reachability is unknown: " + reason + ".");
         }
-        if (counterexample.suggestedLemma().isEmpty()) {
+        addAdvice(counterexample, out);
+    }
+
+    private void addAdvice(Counterexample counterexample, DocumentBuilder out) {
+        var instance = inductionReport.instance();
+        if (PacketOrder.isIgnoredIn(instance)) {
+            out.addText(PacketOrder.advice(instance));
+        } else if (counterexample.suggestedLemma().isEmpty()) {
             out.addText(counterexample.adviceWithoutLemma());
-        } else {
+        }
+        if (!counterexample.suggestedLemma().isEmpty()) {
             out.addText("Suggested invariant, which holds in all explored states:");
             out.addCode(counterexample.suggestedLemma());
         }

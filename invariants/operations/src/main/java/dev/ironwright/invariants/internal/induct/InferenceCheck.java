@@ -15,7 +15,6 @@ import dev.ironwright.invariants.induction.inference.InferenceRequest;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
-import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -89,21 +88,17 @@ public record InferenceCheck(
         }
         var instanceWithLemmas = instance;
         if (!inductiveResult.lemmas().isEmpty()) {
-            var editedFile =
+            var modelWithLemmas =
                     LemmaInserter.of(loadedModel)
                             .orElseThrow(() ->
                                     new InductionException("the model's source is unavailable"))
-                            .sourceWithLemmas(inductiveResult.lemmas());
-            var files =
-                    loadedModel.sources().files().stream()
-                            .map(file -> file.name().equals(editedFile.name()) ? editedFile : file)
-                            .toList();
+                            .compileWithLemmas(loadedModel, inductiveResult.lemmas());
             var settings =
                     Maps.transformValues(
                             ModelDescriptions.boundValues(instance),
                             ModelDescriptions::formatBoundValue);
             instanceWithLemmas =
-                    Loader.recompile(loadedModel.model(), files)
+                    modelWithLemmas
                             .model()
                             .within(settings, Optional.of(instance.setup().network()));
         }

@@ -17,8 +17,8 @@ import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /// Builds the report of an inference: the lemmas, their dependencies, and what was shown.
 public record InferenceDocument(InferenceResult inferenceResult) {
@@ -69,6 +69,7 @@ public record InferenceDocument(InferenceResult inferenceResult) {
     }
 
     private ReportDocument buildWithVerdict(DocumentBuilder out) {
+        addFailures(inferenceResult.outcome(), out);
         var elapsedText = TextFormat.formatDuration(inferenceResult.elapsed());
         var propertyListText = TextFormat.joinWithAnd(inferenceResult.propertyNames());
         return out.build(
@@ -86,46 +87,113 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                             case InferenceOutcome.NoInvariant(
                                             var counterexample,
                                             var reachability,
-                                            var unsafeInstances) -> {
+                                            var _) -> {
                                 addCounterexample(
                                         "No lemma excludes the state from which ",
                                         counterexample,
                                         out);
                                 addAdvice(reachability, out);
-                                unsafeInstances.stream()
-                                        .limit(MAX_LISTED_INSTANCES)
-                                        .forEach(exploration -> addExploration(exploration, out));
+
                                 yield Sentence.bad(
                                         "not inductive",
                                         ": no lemmas of the supported form were found for %s%s; %s"
                                                 .formatted(
                                                         propertyListText,
-                                                        otherBoundsRemark(unsafeInstances),
+                                                        otherBoundsRemark(),
                                                         elapsedText));
                             }
-                            case InferenceOutcome.Unknown(var reason, var counterexample) -> {
+                            case InferenceOutcome.Unknown(
+                                            var reason,
+                                            var counterexample,
+                                            var _) -> {
                                 counterexample.ifPresent(it ->
                                         addCounterexample(
                                                 "No simple lemma excludes the state from which ",
                                                 it,
                                                 out));
                                 out.addWarning(reason);
+                                if (PacketOrder.isIgnoredIn(inferenceResult.instance())) {
+                                    out.addText(PacketOrder.advice(inferenceResult.instance()));
+                                }
                                 yield Sentence.caution(
                                         "unknown",
-                                        ": no inductive invariant was found; " + elapsedText);
+                                        ": no inductive invariant was found"
+                                                + otherBoundsRemark()
+                                                + "; "
+                                                + elapsedText);
                             }
                         }));
     }
 
-    /// Returns a suffix for the verdict that names other model parameters at which a property
-    /// is violated, or an empty string if there are none.
-    private String otherBoundsRemark(List<InferenceOutcome.Exploration> explorations) {
-        return explorations.stream()
-                .filter(it ->
-                        !Collections.disjoint(it.violatedClaims(), inferenceResult.propertyNames()))
-                .findFirst()
-                .map(it -> " (but violated at " + describeBounds(it.instance()) + ")")
-                .orElse("");
+    /// Returns a suffix for the verdict that names other bounds at which the model or the lemmas
+    /// fail, or an empty string if there are none.
+    private String otherBoundsRemark() {
+        var outcome = inferenceResult.outcome();
+        if (outcome.failedExplorations().isEmpty()) {
+            return refutedInstance(outcome)
+                    .map(it -> " (but not inductive at " + describeBounds(it) + ")")
+                    .orElse("");
+        }
+        var failure = outcome.failedExplorations().getFirst();
+        var bug = failure.error().isPresent() ? "the model fails with an error" : "violated";
+        return " (but %s at %s)"
+                .formatted(
+                        failure.showsBug() ? bug : "a lemma is false",
+                        describeBounds(failure.instance()));
+    }
+
+    private static Optional<Instance> refutedInstance(InferenceOutcome outcome) {
+        return outcome instanceof InferenceOutcome.Inductive result
+                ? result.evidence().refutedInstance()
+                : Optional.empty();
+    }
+
+    /// Warns about the bounds at which the model or the lemmas fail, and adds the first trace.
+    public static void addFailures(InferenceOutcome outcome, DocumentBuilder out) {
+        var failures = outcome.failedExplorations();
+        failures.stream()
+                .limit(MAX_LISTED_INSTANCES)
+                .forEach(it -> out.addWarning(describeFailure(it)));
+        refutedInstance(outcome)
+                .ifPresent(it ->
+                        out.addWarning(
+                                "the lemmas are not inductive at "
+                                        + describeBounds(it)
+                                        + ", and no others were found for these bounds"));
+        if (!failures.isEmpty()) {
+            var instance = failures.getFirst().instance();
+            traceOf(failures.getFirst())
+                    .ifPresent(trace ->
+                            out.add(
+                                    new DocumentBlock.FullTrace(
+                                            "At %s, this execution %s"
+                                                    .formatted(
+                                                            describeBounds(instance),
+                                                            trace.title()),
+                                            instance,
+                                            trace)));
+        }
+    }
+
+    /// Returns the execution that shows the failure of an exploration.
+    public static Optional<TitledTrace> traceOf(InferenceOutcome.Exploration exploration) {
+        return exploration
+                .violation()
+                .<Verdict>map(
+                        it -> new Verdict.Violated(it.property(), it.claimInstance(), it.trace()))
+                .or(() ->
+                        exploration.error().map(it -> new Verdict.Failed(it, exploration.trace())))
+                .flatMap(verdict -> TitledTrace.of(exploration.instance(), verdict))
+                .or(() ->
+                        exploration
+                                .trace()
+                                .map(trace ->
+                                        new TitledTrace(
+                                                trace,
+                                                "violated",
+                                                "violates the lemma "
+                                                        + exploration.violatedClaims().getFirst(),
+                                                "")));
     }
 
     private void addViolation(InferenceOutcome.Violated violation, DocumentBuilder out) {
@@ -182,7 +250,7 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                         out.addText("The step leaves the domains: " + domainViolation + "."));
     }
 
-    private static void addAdvice(ReachabilityResult reachability, DocumentBuilder out) {
+    private void addAdvice(ReachabilityResult reachability, DocumentBuilder out) {
         switch (reachability) {
             case ReachabilityResult.Unreachable(long stateCount) ->
                     out.addText(
@@ -193,12 +261,14 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                     out.addText("No violation was found, but " + reason + ".");
             case ReachabilityResult.Reachable _ -> {}
         }
+        var instance = inferenceResult.instance();
         out.addText(
-                "A lemma compares up to three hosts, packets, variables or elements of their"
-                    + " collections. It cannot require that a host or packet exists, count hosts or"
-                    + " packets, or depend on their order. Add a helper method for a missing term,"
-                    + " or write an invariant that excludes this state and name it with"
-                    + " --property.");
+                PacketOrder.isIgnoredIn(instance)
+                        ? PacketOrder.advice(instance)
+                        : "A lemma compares up to three hosts, packets, variables or elements of"
+                                + " their collections. Add a helper method for a missing term, or"
+                                + " write an invariant that excludes this state and name it with"
+                                + " --property.");
     }
 
     private static String describeBounds(Instance instance) {
@@ -211,12 +281,7 @@ public record InferenceDocument(InferenceResult inferenceResult) {
         var evidence = inductiveResult.evidence();
         out.addHeading("Evidence");
         out.addItems("Inductive at", abridgedBounds(evidence.inductiveInstances()));
-        evidence.refutedInstance()
-                .ifPresent(it ->
-                        out.addWarning(
-                                "the lemmas are not inductive at "
-                                        + describeBounds(it)
-                                        + ", and no others were found for these bounds"));
+
         out.addText(
                 "Learned from %s of %s"
                         .formatted(
@@ -253,7 +318,7 @@ public record InferenceDocument(InferenceResult inferenceResult) {
         if (!evidence.isMinimal()) {
             out.addWarning("the search for unnecessary lemmas did not finish");
         }
-        var violationRemark = otherBoundsRemark(evidence.validationExplorations());
+        var violationRemark = otherBoundsRemark();
         return new Sentence(
                 violationRemark.isEmpty() ? Severity.GOOD : Severity.CAUTION,
                 "inductive",
@@ -281,22 +346,24 @@ public record InferenceDocument(InferenceResult inferenceResult) {
 
     private static void addExploration(
             InferenceOutcome.Exploration exploration, DocumentBuilder out) {
-        if (exploration.violatedClaims().isEmpty()) {
+        if (!exploration.hasFailed()) {
             out.addText(
                     "True in %s%s at %s, which was not used for learning"
                             .formatted(
                                     exploration.isComplete() ? "all " : "a sample of ",
                                     TextFormat.formatCount(exploration.stateCount(), "state"),
                                     describeBounds(exploration.instance())));
-        } else {
-            out.addWarning(
-                    describeViolation(exploration)
-                            + ". Run check with these bounds to see a trace");
         }
     }
 
-    /// Names the bounds of an exploration and the claims that it violates.
-    public static String describeViolation(InferenceOutcome.Exploration exploration) {
+    /// Names the bounds of an exploration and its error or the claims that it violates.
+    public static String describeFailure(InferenceOutcome.Exploration exploration) {
+        if (exploration.error().isPresent()) {
+            return "the model fails in a reachable state at %s: %s"
+                    .formatted(
+                            describeBounds(exploration.instance()),
+                            exploration.error().get().what().replaceFirst("\\.$", ""));
+        }
         return "a reachable state at %s violates %s"
                 .formatted(
                         describeBounds(exploration.instance()),

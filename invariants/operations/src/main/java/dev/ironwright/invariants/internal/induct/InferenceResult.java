@@ -30,19 +30,6 @@ public record InferenceResult(
                 : List.of();
     }
 
-    /// Returns the explorations at other bounds in which a property or lemma is false.
-    public List<InferenceOutcome.Exploration> unsafeExplorations() {
-        var explorations =
-                switch (outcome) {
-                    case InferenceOutcome.Inductive inductiveResult ->
-                            inductiveResult.evidence().validationExplorations();
-                    case InferenceOutcome.NoInvariant failure -> failure.unsafeInstances();
-                    case InferenceOutcome.Violated _, InferenceOutcome.Unknown _ ->
-                            List.<InferenceOutcome.Exploration>of();
-                };
-        return explorations.stream().filter(it -> !it.violatedClaims().isEmpty()).toList();
-    }
-
     /// Returns the claims that were shown to be violated or not preserved.
     public Set<String> brokenClaimNames() {
         return switch (outcome) {

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.internal.induct;
 
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 
@@ -18,11 +19,28 @@ public record LemmaInserter(Span protocolSpan) {
     }
 
     /// Returns whether the file imports a type, so that its simple name suffices.
-    boolean importsType(Class<?> type) {
+    public boolean importsType(Class<?> type) {
         var importRegex =
                 "\\bimport\\s+%s\\.(\\*|%s)\\s*;"
                         .formatted(Pattern.quote(type.getPackageName()), type.getSimpleName());
         return Pattern.compile(importRegex).matcher(protocolSpan.file().text()).find();
+    }
+
+    /// Compiles a copy of the model that also has the lemmas.
+    public Loaded compileWithLemmas(
+            Loaded loadedModel, List<InferenceOutcome.InferredLemma> lemmas) {
+        var editedFile = sourceWithLemmas(lemmas);
+        var files =
+                loadedModel.sources().files().stream()
+                        .map(file -> file.name().equals(editedFile.name()) ? editedFile : file)
+                        .toList();
+        var copy = Loader.recompile(loadedModel.model(), files);
+        return new Loaded(
+                loadedModel.name(),
+                copy.model(),
+                copy.sources(),
+                loadedModel.variant(),
+                loadedModel.warnings());
     }
 
     /// Returns the file with records added at the end of the protocol's class.

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.internal.prove;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.prover.Prover;
@@ -76,5 +77,28 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
 
     public ProofReport run(Control control, Consumer<String> progressListener) {
         return Prover.prove(loadedModel, request, control, progressListener);
+    }
+
+    /// Proves the claims from inferred lemmas only. If the request names none, they are the
+    /// model's state invariants, without the proof-only ones.
+    private ProofDocument runWithInference(Control control, Consumer<String> progressListener) {
+        var names =
+                request.propertyNames().isEmpty()
+                        ? InductionCheck.candidateInvariantNames(loadedModel.model())
+                        : request.propertyNames();
+        if (names.isEmpty()) {
+            names = safetyClaimNames(Prover.modelWithProofOnlyClaims(loadedModel));
+        }
+        return new InferringProofRun(
+                        loadedModel, request.withProperties(names), control, progressListener)
+                .run();
+    }
+
+    /// Runs the proof with the model's lemmas or with inferred ones, and returns its report.
+    public ProofDocument runAndReport(
+            boolean infersLemmas, Control control, Consumer<String> progressListener) {
+        return infersLemmas
+                ? runWithInference(control, progressListener)
+                : new ProofDocument(run(control, progressListener), loadedModel);
     }
 }

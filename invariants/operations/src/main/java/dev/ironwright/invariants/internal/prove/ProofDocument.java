@@ -4,7 +4,10 @@ import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
+import dev.ironwright.invariants.internal.induct.InferenceDocument;
+import dev.ironwright.invariants.internal.induct.PacketOrder;
 import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
@@ -25,10 +28,54 @@ import java.util.List;
 import java.util.Optional;
 
 /// Builds the report of a proof: its scope and assumptions, or the reason why it failed.
-public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
+public record ProofDocument(
+        ProofReport proofReport, Loaded loadedModel, Optional<ProofInference> inference) {
+
+    public ProofDocument(ProofReport proofReport, Loaded loadedModel) {
+        this(proofReport, loadedModel, Optional.empty());
+    }
+
+    public List<InferredLemma> inferredLemmas() {
+        return inference.map(ProofInference::lemmas).orElse(List.of());
+    }
+
+    /// Returns the heading of the inferred lemmas, which states whether they are proved.
+    public String lemmasHeading() {
+        return proofReport.isProved()
+                ? "Inferred lemmas; add them to %s to prove it without inference"
+                        .formatted(loadedModel.model().type().getSimpleName())
+                : "Candidate lemmas, which are not proved";
+    }
 
     public ReportDocument fullReport() {
         var out = new DocumentBuilder();
+        if (!inferredLemmas().isEmpty()) {
+            out.addHeading(lemmasHeading());
+            for (var lemma : inferredLemmas()) {
+                out.addGap();
+                out.addCode(lemma.javaSource());
+            }
+            out.addGap();
+        }
+        return buildWithVerdict(out);
+    }
+
+    /// Returns the report without the source of the inferred lemmas.
+    public ReportDocument summaryReport() {
+        return buildWithVerdict(new DocumentBuilder());
+    }
+
+    private ReportDocument buildWithVerdict(DocumentBuilder out) {
+        if (!(proofReport.outcome() instanceof ProofOutcome.Violated)) {
+            inference
+                    .flatMap(ProofInference::failureReason)
+                    .ifPresent(reason ->
+                            out.addWarning(
+                                    "the inference failed: " + reason.replaceFirst("\\.$", "")));
+            inference
+                    .flatMap(ProofInference::outcome)
+                    .ifPresent(it -> InferenceDocument.addFailures(it, out));
+        }
         switch (proofReport.outcome()) {
             case ProofOutcome.Proved _ -> addProof(out);
             case ProofOutcome.Violated(var obligation, var search) -> {
@@ -115,7 +162,9 @@ public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
         if (!droppedLemmas.isEmpty()) {
             out.addHeading("Lemmas that the proof could not use");
             droppedLemmas.forEach((lemmaName, reason) -> out.addText(lemmaName + ": " + reason));
-            out.addText("To see why one fails, prove it with --property.");
+            if (inference.isEmpty()) {
+                out.addText("To see why one fails, prove it with --property.");
+            }
         }
     }
 
@@ -170,6 +219,10 @@ public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
                     "Short searches found no counterexample"
                             + (searchedBounds.isEmpty() ? "." : " at these bounds:"));
             searchedBounds.forEach(out::addDetail);
+            var instance = undecided.searchedInstances().getFirst();
+            if (PacketOrder.isIgnoredIn(instance)) {
+                out.addText(PacketOrder.advice(instance));
+            }
         }
     }
 
@@ -182,10 +235,8 @@ public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
                             "Not inductive: ",
                             "there is a counterexample to induction%s. The claims may still be"
                                             .formatted(boundsPhrase(induction.instance()))
-                                    + (proofReport.droppedLemmas().isEmpty()
-                                            ? " true. Add lemmas, such as those that infer finds."
-                                            : " true. First fix the lemmas that the proof could not"
-                                                    + " use."));
+                                    + " true. "
+                                    + inductionAdvice(induction.instance()));
             case ProofOutcome.Undecided undecided ->
                     Sentence.caution("Unknown: ", describeUndecided(undecided));
             case ProofOutcome.Unsupported(var construct, var fileName, int line, var remedy) ->
@@ -208,17 +259,38 @@ public record ProofDocument(ProofReport proofReport, Loaded loadedModel) {
         };
     }
 
+    private String inductionAdvice(Instance instance) {
+        if (PacketOrder.isIgnoredIn(instance)) {
+            return "The order of packets is ignored, so lemmas help only if the claims do not"
+                    + " depend on it.";
+        }
+        if (inference.isPresent()) {
+            return "Write an invariant that excludes the counterexample, and also name it with"
+                    + " --property.";
+        }
+        return proofReport.droppedLemmas().isEmpty()
+                ? "Add lemmas, such as those that infer finds."
+                : "First fix the lemmas that the proof could not use.";
+    }
+
     private String describeProof() {
-        var claimNames = proofReport.provedClaims();
+        var lemmaNames = inferredLemmas().stream().map(InferredLemma::name).toList();
+        var claimNames =
+                proofReport.provedClaims().stream().filter(it -> !lemmaNames.contains(it)).toList();
         var parameters = proofReport.parameters();
         int omittedCount = proofReport.omittedClaims().size();
-        return "%s in all executions%s%s.%s"
+        return "%s in all executions%s%s.%s%s"
                 .formatted(
                         claimNames.size() == 1
                                 ? claimNames.getFirst() + " holds"
                                 : claimNames.size() + " claims hold",
                         parameters.isEmpty() ? "" : " with " + TextFormat.joinWithAnd(parameters),
                         proofReport.assumptions().isEmpty() ? "" : ", under the listed assumptions",
+                        lemmaNames.isEmpty()
+                                ? ""
+                                : " The proof uses %s."
+                                        .formatted(
+                                                formatCount(lemmaNames.size(), "inferred lemma")),
                         omittedCount == 0
                                 ? ""
                                 : " The proof does not cover %s."

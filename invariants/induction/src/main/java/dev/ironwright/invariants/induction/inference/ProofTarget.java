@@ -1,0 +1,18 @@
+package dev.ironwright.invariants.induction.inference;
+
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/// A proof for all bounds that inferred lemmas must complete.
+///
+/// @param covers tests whether the proof includes the bounds of an instance
+/// @param nearbyInstances covered instances at which induction may be checked
+/// @param largeInstances covered instances that are only explored, after a failed proof
+/// @param isProvedWith attempts the proof, on the thread of the inference
+public record ProofTarget(
+        Predicate<Instance> covers,
+        List<Instance> nearbyInstances,
+        List<Instance> largeInstances,
+        Predicate<List<InferenceOutcome.InferredLemma>> isProvedWith) {}

@@ -1,0 +1,223 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Tests `prove --infer`, and how inference reports failures at other bounds.
+class InferredProofTest {
+    /// `Quiet` needs the lemma that a gate is never armed, which is false only above `THRESHOLD`.
+    private static final String ALARM =
+            """
+            import dev.ironwright.protocols.*;
+            public class Alarm implements Protocol<Alarm.Bounds> {
+                record Bounds(@Default("1") @Range(min = 1) int gates,
+                        @Default("1") @Range(min = 1) int level) {}
+                record Gate(boolean armed, boolean muted, boolean rings) {}
+                public Setup setup(Bounds bounds) {
+                    return new Setup().hosts(
+                            Gate.class, bounds.gates(), _ -> Outcome.to(new Gate(false, false, false)));
+                }
+                record Arm(Bounds bounds) implements HostAction<Gate> {
+                    public Outcome<Gate> step(Gate self, Local at) {
+                        if (bounds.level() <= THRESHOLD) return skip("is off");
+                        return to(new Gate(true, true, self.rings));
+                    }
+                }
+                record Ring() implements HostAction<Gate> {
+                    public Outcome<Gate> step(Gate self, Local at) {
+                        return to(new Gate(self.armed, self.muted, self.armed && !self.muted));
+                    }
+                }
+                record Quiet(At<Gate> gate) implements Invariant {
+                    public boolean holds() { return !gate.state().rings(); }
+                }
+                @ProofOnly
+                record Handwritten(At<Gate> gate) implements Invariant {
+                    public boolean holds() { return !gate.state().armed() || gate.state().muted(); }
+                }
+            }
+            """;
+
+    @TempDir private Path folder;
+
+    private String save(String source, int threshold) throws IOException {
+        return Files.writeString(
+                        folder.resolve("Alarm.java"),
+                        source.replace("THRESHOLD", Integer.toString(threshold)))
+                .toString();
+    }
+
+    private static JsonObject prove(String model, String verdict, String... options) {
+        var arguments =
+                new ArrayList<>(
+                        List.of(
+                                "prove",
+                                model,
+                                "--infer",
+                                "--format",
+                                "json",
+                                "--expect",
+                                verdict));
+        arguments.addAll(List.of(options));
+        var run = Run.of(arguments.toArray(String[]::new));
+        assertEquals(0, run.exit(), run.out() + run.err());
+        return run.json();
+    }
+
+    private static List<String> lemmaValues(JsonObject proof, String key) {
+        return proof.getAsJsonObject("inference").getAsJsonArray("lemmas").asList().stream()
+                .map(it -> it.getAsJsonObject().get(key).getAsString())
+                .toList();
+    }
+
+    private static void assertUsesOnlyInferredLemmas(JsonObject proof, String property) {
+        var names = new HashSet<>(lemmaValues(proof, "name"));
+        assertFalse(names.isEmpty());
+        names.add(property);
+        assertEquals(
+                names,
+                proof.getAsJsonArray("proved").asList().stream()
+                        .map(JsonElement::getAsString)
+                        .collect(Collectors.toSet()));
+    }
+
+    @Tag("integration")
+    @Test
+    void lemmaThatFailsAtLargeBoundsIsReplacedAndThePrintedLemmasProveTheProperty()
+            throws IOException {
+        var proof = prove(save(ALARM, 6), "proved");
+        assertUsesOnlyInferredLemmas(proof, "Quiet");
+        assertTrue(proof.getAsJsonObject("inference").get("attempts").getAsInt() > 1);
+        var source =
+                ALARM.substring(0, ALARM.indexOf("@ProofOnly"))
+                        + String.join("\n", lemmaValues(proof, "source"))
+                        + "}";
+        assertEquals(0, Run.of("prove", save(source, 6)).exit());
+    }
+
+    @Tag("integration")
+    @Test
+    void bugAtLargeBoundsIsAViolationUnlessTheBoundIsFixed() throws IOException {
+        var file = save(ALARM.replace("true, true", "true, false"), 6);
+        var failure = prove(file, "violated:Quiet");
+        assertTrue(
+                failure.getAsJsonObject("violation")
+                                .getAsJsonObject("bounds")
+                                .get("level")
+                                .getAsInt()
+                        > 6);
+        assertEquals(List.of(), lemmaValues(failure, "name"));
+        assertTrue(
+                prove(file, "proved", "--set", "level=6")
+                        .get("parameters")
+                        .toString()
+                        .contains("6"));
+    }
+
+    @Test
+    void errorAtALargerValueOfTheLastBoundIsAFailureWithATraceAndNotEvidence() throws IOException {
+        var file = save(ALARM.replace("true, true", "true, 1 / at.index() > 0"), 2);
+        var json = Run.of("infer", file, "--format", "json").json();
+        var failure = json.getAsJsonArray("failsAt").get(0).getAsJsonObject();
+        assertTrue(failure.get("error").getAsString().contains("zero"), failure::toString);
+        assertTrue(failure.getAsJsonObject("trace").has("states"));
+        for (var exploration : json.getAsJsonArray("validatedAt")) {
+            assertTrue(
+                    exploration.getAsJsonObject().getAsJsonObject("bounds").get("level").getAsInt()
+                            <= 2);
+        }
+    }
+
+    @Test
+    void counterexampleOnAnOrderedNetworkMentionsTheIgnoredOrder() throws IOException {
+        var report =
+                Run.of("induct", save(ALARM, 2), "--network", "ordered")
+                        .out()
+                        .replaceAll("\\s+", " ");
+        assertTrue(report.contains("The order of packets is ignored"), report);
+        assertFalse(report.contains("Strengthen"), report);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "lock-server, MutualExclusion",
+        "two-phase-commit, Consistent",
+        "ring-election, OneLeader",
+        "raft-election, ElectionSafety",
+        "lock, MutualExclusion"
+    })
+    void sampleIsProvedFromItsSafetyPropertyAlone(String sample, String property) {
+        assertUsesOnlyInferredLemmas(prove(sample, "proved", "--property", property), property);
+    }
+
+    /// Returns each seeded safety bug of those samples, with the claim that it violates.
+    static List<Arguments> safetyBugs() throws IOException {
+        var bugs = new ArrayList<Arguments>();
+        for (var sample :
+                List.of(
+                        "lock-server",
+                        "two-phase-commit",
+                        "ring-election",
+                        "raft-election",
+                        "lock")) {
+            var variants =
+                    Path.of(
+                            "../samples/src/main/resources/dev/ironwright/samples",
+                            sample.replace("-", ""));
+            try (var files =
+                    Files.isDirectory(variants) ? Files.list(variants) : Stream.<Path>empty()) {
+                for (var file : files.sorted().toList()) {
+                    var expectation =
+                            Pattern.compile("(?m)^expect: violated (\\w+)")
+                                    .matcher(Files.readString(file));
+                    if (expectation.find()) {
+                        bugs.add(
+                                Arguments.of(
+                                        sample
+                                                + ":"
+                                                + file.getFileName()
+                                                        .toString()
+                                                        .replace(".variant", ""),
+                                        expectation.group(1)));
+                    }
+                }
+            }
+        }
+        return bugs;
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("safetyBugs")
+    void seededSafetyBugIsNotProved(String bug, String property) {
+        var run = Run.of("prove", bug, "--infer", "--property", property, "--format", "json");
+        assertTrue(
+                List.of("violated", "unsupported")
+                        .contains(run.json().get("verdict").getAsString()),
+                run::out);
+        assertTrue(run.json().getAsJsonArray("proved").isEmpty());
+    }
+}
