@@ -197,12 +197,12 @@ class InductTest {
     @CsvSource(
             textBlock =
                     """
-                    paxos-votes, Agreement, Choose smaller bounds
+                    paxos-votes --set acceptors=7 --set maxBallot=4, Agreement, Choose smaller bounds
                     lock, Nothing, no such claim
                     lock, EpochGrows, only state invariants
                     """)
     void inductRejectsUnsupportedArguments(String model, String invariant, String expectedMessage) {
-        var run = Run.of("induct", model, "--invariant", invariant);
+        var run = Run.of(("induct " + model + " --invariant " + invariant).split(" "));
         assertEquals(151, run.exit(), run.out() + run.err());
         assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
     }
