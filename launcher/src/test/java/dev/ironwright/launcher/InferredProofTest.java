@@ -7,6 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.protocols.loader.Loader;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +33,7 @@ import java.util.stream.Stream;
 
 /// Tests `prove --infer`, and how inference reports failures at other bounds.
 class InferredProofTest {
-    /// `Quiet` needs the lemma that a gate is never armed, which is false only above `THRESHOLD`.
+    /// The simplest lemma for `Quiet`, that no gate is armed, is false above `THRESHOLD`.
     private static final String ALARM =
             """
             import dev.ironwright.protocols.*;
@@ -148,6 +154,37 @@ class InferredProofTest {
                     exploration.getAsJsonObject().getAsJsonObject("bounds").get("level").getAsInt()
                             <= 2);
         }
+    }
+
+    @Test
+    void lemmaThatIsFalseAtOtherBoundsIsPartOfTheVerdictWithATrace() throws IOException {
+        var source =
+                ALARM.replace("true, true", "true, false")
+                        .replace("Ring()", "Ring(Bounds bounds)")
+                        .replace("!self.muted", "bounds.level() <= THRESHOLD");
+        var report = Run.of("infer", save(source, 2)).out().replaceAll("\\s+", " ");
+        assertTrue(report.contains("(but a lemma is false at gates=1 level=3)"), report);
+        assertTrue(report.contains("this execution violates the lemma"), report);
+        assertTrue(report.contains("armed: false → true"), report);
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @ValueSource(strings = {"exploring other bounds", "with 1 lemma"})
+    void cancellationDuringInferenceOrALaterAttemptProvesNothing(String phase) throws IOException {
+        var control = new Control();
+        var document =
+                new ProofAttempt(Loader.load(save(ALARM, 0)), ProofRequest.DEFAULT)
+                        .runAndReport(
+                                true,
+                                control,
+                                progress -> {
+                                    if (progress.startsWith(phase)) {
+                                        control.stop();
+                                    }
+                                });
+        assertTrue(document.verdictSentence().toString().contains("cancelled"), document::toString);
+        assertEquals(List.of(), document.proofReport().provedClaims());
     }
 
     @Test

@@ -22,7 +22,11 @@ public record ProofInference(
                     case InferenceOutcome.NoInvariant(var step, var _, var _) ->
                             Optional.of(
                                     "no lemma of the supported form excludes a state from which %s breaks %s. Run infer to see that state"
-                                            .formatted(step.actionName(), step.claimName()));
+                                            .formatted(
+                                                    step.actionName(),
+                                                    step.lemmaDescription().isPresent()
+                                                            ? "a candidate lemma"
+                                                            : step.claimName()));
                     case InferenceOutcome.Inductive _, InferenceOutcome.Violated _ ->
                             Optional.empty();
                 });
