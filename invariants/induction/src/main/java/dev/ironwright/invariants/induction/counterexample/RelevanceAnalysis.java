@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
@@ -97,6 +98,9 @@ public final class RelevanceAnalysis {
         if (stateSpace.factAt(factId) instanceof SecondCopy(var packet)) {
             return Optional.of(new RelevantStatePart.RequiredPacket(packet, Set.of()));
         }
+        if (stateSpace.factAt(factId) instanceof SharedPart part && part.values().isEmpty()) {
+            return Optional.empty();
+        }
         if (slot >= 0
                 && !isEssential
                 && tryReplacing(factId, stateSpace.factIdsOf(slot).boxed().toList())) {
@@ -128,7 +132,9 @@ public final class RelevanceAnalysis {
                                 stateSpace.packetOfFact(factId), irrelevantFields)
                         : new RelevantStatePart.RequiredValue(
                                 stateSpace.slotName(slot),
-                                stateSpace.factAt(factId),
+                                stateSpace.factAt(factId) instanceof SharedPart part
+                                        ? part.displayValue()
+                                        : stateSpace.factAt(factId),
                                 irrelevantFields));
     }
 
@@ -163,9 +169,11 @@ public final class RelevanceAnalysis {
     }
 
     private Object valueOrMessage(int factId) {
-        return stateSpace.factAt(factId) instanceof Packet<?> packet
-                ? packet.message()
-                : stateSpace.valueOfFact(factId);
+        return switch (stateSpace.factAt(factId)) {
+            case Packet<?> packet -> packet.message();
+            case SharedPart part -> part.displayValue();
+            default -> stateSpace.valueOfFact(factId);
+        };
     }
 
     private boolean differsOnlyIn(int factId, int otherFactId, Set<String> ignoredPaths) {

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.induction.domain;
 
 import com.google.common.primitives.Primitives;
 
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.protocols.AtMost;
 import dev.ironwright.protocols.In;
 import dev.ironwright.protocols.Range;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /// Reads the domains that a model declares with [In], [Range] and [AtMost], or suggests by naming a
 /// field after a collection in the bounds.
@@ -87,6 +89,10 @@ record DeclaredDomains(Domains domains) {
 
     /// Returns whether a state or message satisfies all annotations of its record.
     boolean satisfiesAnnotations(Object value) {
+        if (value instanceof SharedPart(var group, var _, var values)) {
+            return IntStream.range(0, values.size())
+                    .allMatch(i -> satisfiesAnnotations(DomainSite.of(group, i), values.get(i)));
+        }
         return satisfiesAnnotations(DomainSite.of(value.getClass()), value);
     }
 

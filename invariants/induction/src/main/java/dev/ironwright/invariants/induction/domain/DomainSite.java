@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.domain;
 
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.RecordComponent;
@@ -18,6 +19,17 @@ record DomainSite(Class<?> recordClass, String componentName, String collectionP
 
     static DomainSite of(RecordComponent component) {
         return new DomainSite(component.getDeclaringRecord(), component.getName(), "");
+    }
+
+    /// Returns the site of one of the values of a group's parts.
+    static DomainSite of(SharedPart.Group group, int position) {
+        var component = group.components().get(position);
+        if (!group.isKeyed()) {
+            return of(component);
+        }
+        return SharedPart.isMap(component)
+                ? of(component).valueSite()
+                : of(component).elementSite();
     }
 
     DomainSite elementSite() {

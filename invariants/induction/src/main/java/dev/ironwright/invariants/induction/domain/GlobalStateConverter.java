@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.induction.domain;
 
+import com.google.common.primitives.ImmutableIntArray;
+
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.protocols.At;
@@ -9,7 +11,9 @@ import dev.ironwright.protocols.Packet;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Converts between sets of facts and the explorer's states.
 public record GlobalStateConverter(StateSpace stateSpace) {
@@ -38,7 +42,10 @@ public record GlobalStateConverter(StateSpace stateSpace) {
         return new GlobalState(
                 hostStates,
                 packetsInFlight,
-                slotValue(facts, stateSpace.sharedSlot()),
+                stateSpace
+                        .elementReads()
+                        .map(it -> it.sharedValue(ImmutableIntArray.copyOf(facts.stream())))
+                        .or(() -> slotValue(facts, stateSpace.sharedSlot())),
                 slotValue(facts, stateSpace.ghostSlot()),
                 slotValue(facts, stateSpace.environmentSlot()).map(Environment.class::cast));
     }
@@ -50,15 +57,30 @@ public record GlobalStateConverter(StateSpace stateSpace) {
                         stateSpace.valueOfFact(facts.nextSetBit(stateSpace.firstFactId(slot))));
     }
 
+    private List<Integer> sharedFacts(Object shared) {
+        int firstSlot = stateSpace.sharedSlot();
+        if (stateSpace.elementReads().isEmpty()) {
+            return List.of(stateSpace.factIdOf(firstSlot, shared));
+        }
+        return stateSpace
+                .elementReads()
+                .get()
+                .layout()
+                .split(shared)
+                .map(parts ->
+                        IntStream.range(0, parts.size())
+                                .mapToObj(i -> stateSpace.factIdOf(firstSlot + i, parts.get(i)))
+                                .toList())
+                .orElse(List.of(-1));
+    }
+
     /// Returns the facts of a state, or nothing if it is outside the domains.
     public Optional<BitSet> toFacts(GlobalState state) {
         var factIds = new ArrayList<Integer>();
         for (int hostIndex = 0; hostIndex < stateSpace.hostCount(); hostIndex++) {
             factIds.add(stateSpace.factIdOf(hostIndex, state.hosts().get(hostIndex).state()));
         }
-        state.shared()
-                .ifPresent(
-                        value -> factIds.add(stateSpace.factIdOf(stateSpace.sharedSlot(), value)));
+        state.shared().ifPresent(value -> factIds.addAll(sharedFacts(value)));
         state.ghost()
                 .ifPresent(
                         value -> factIds.add(stateSpace.factIdOf(stateSpace.ghostSlot(), value)));

@@ -1,11 +1,13 @@
 package dev.ironwright.invariants.induction.domain;
 
 import dev.ironwright.invariants.induction.formula.SecondCopy;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
 
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,10 @@ public final class ObservedValues {
     private final Map<DomainSite, Set<Object>> valuesByField = new HashMap<>();
     private final Set<Packet<?>> observedPackets = new HashSet<>();
     private final List<Object> addedValues = new ArrayList<>();
+    private final Map<DomainSite, Set<Object>> reachedValuesByField = new HashMap<>();
     private boolean isExplored;
+    private Optional<SharedLayout> sharedLayout = Optional.empty();
+    private boolean isLayoutFixed;
 
     public ObservedValues(Supplier<StateSample> stateSample) {
         this.stateSample = stateSample;
@@ -37,6 +42,7 @@ public final class ObservedValues {
 
     /// Adds a packet, or the value of a state variable, that a step produces.
     public void addToDomains(Object value) {
+        exploreOnce();
         addedValues.add(value instanceof Packet<?> packet ? packet.message() : value);
         observe(value);
     }
@@ -51,6 +57,50 @@ public final class ObservedValues {
         return valuesByField.getOrDefault(typeSite, Set.of());
     }
 
+    /// Returns the values in explored states, without those that were added.
+    Set<Object> reachedValuesAt(DomainSite typeSite) {
+        exploreOnce();
+        return reachedValuesByField.getOrDefault(typeSite, Set.of());
+    }
+
+    /// Makes later state spaces split the shared variables, and returns whether that is possible.
+    public boolean splitSharedVariables(Instance instance) {
+        assert !isLayoutFixed;
+        sharedLayout = SharedLayout.of(instance, this);
+        return sharedLayout.isPresent();
+    }
+
+    /// Reverts [#splitSharedVariables].
+    public void keepSharedVariablesWhole() {
+        assert !isLayoutFixed;
+        sharedLayout = Optional.empty();
+    }
+
+    /// Splits the shared variables if a state space of another instance splits them in the same
+    /// way, so that the same lemmas apply to both.
+    public void splitLike(StateSpace other, Instance instance) {
+        sharedLayout =
+                other.elementReads()
+                        .flatMap(reads ->
+                                SharedLayout.of(instance, this)
+                                        .filter(it -> it.groups().equals(reads.layout().groups())));
+        isLayoutFixed = true;
+    }
+
+    /// Makes all later state spaces use the layout of this one, on which lemmas may depend.
+    public void fixLayout(StateSpace space) {
+        sharedLayout = space.elementReads().map(ElementReads::layout);
+        isLayoutFixed = true;
+    }
+
+    public boolean isLayoutFixed() {
+        return isLayoutFixed;
+    }
+
+    Optional<SharedLayout> sharedLayout() {
+        return sharedLayout;
+    }
+
     boolean contains(Packet<?> packet) {
         exploreOnce();
         return observedPackets.contains(packet);
@@ -62,6 +112,8 @@ public final class ObservedValues {
             IntStream.range(0, sampledFacts.size())
                     .mapToObj(sampledFacts::factAt)
                     .forEach(this::observe);
+            valuesByField.forEach(
+                    (site, values) -> reachedValuesByField.put(site, new LinkedHashSet<>(values)));
             isExplored = true;
         }
     }
@@ -72,6 +124,11 @@ public final class ObservedValues {
             case Packet<?> packet -> {
                 observedPackets.add(packet);
                 observe(packet.message());
+            }
+            case SharedPart part -> {
+                for (int i = 0; i < part.values().size(); i++) {
+                    observe(DomainSite.of(part.group(), i), part.values().get(i));
+                }
             }
             case SecondCopy _, Environment _ -> {}
             default -> observe(DomainSite.of(fact.getClass()), fact);

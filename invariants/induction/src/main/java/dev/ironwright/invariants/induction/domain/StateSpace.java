@@ -8,6 +8,7 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
@@ -24,6 +25,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -36,6 +38,8 @@ import java.util.stream.Stream;
 /// and the environment, if present. Each value of a slot is a fact. Each packet has two facts,
 /// which follow those of the slots: that it is in flight, and that a second copy is. Senders cannot
 /// be forged, so packets are limited to the routes on which some step sends.
+///
+/// Shared variables that are split take one slot for each [SharedPart].
 public final class StateSpace implements FactTable {
     private final Instance instance;
     private final ObservedValues observedValues;
@@ -51,6 +55,7 @@ public final class StateSpace implements FactTable {
     private final Set<Class<?>> messageClasses = new LinkedHashSet<>();
     private final Set<PacketRoute> openRoutes = new HashSet<>();
     private final List<GlobalState> initialStates;
+    private final Optional<ElementReads> elementReads;
     private final int sharedSlot;
     private final int ghostSlot;
     private final int environmentSlot;
@@ -73,10 +78,13 @@ public final class StateSpace implements FactTable {
                     state -> state.hosts().get(slot).state());
         }
         var setup = instance.setup();
-        sharedSlot =
-                setup.shared().isEmpty()
-                        ? -1
-                        : addSlot(sharedTypes(), state -> state.shared().orElseThrow());
+        sharedSlot = setup.shared().isEmpty() ? -1 : slotCount();
+        elementReads = observedValues.sharedLayout().map(it -> new ElementReads(this, it));
+        if (elementReads.isPresent()) {
+            addPartSlots(elementReads.get());
+        } else if (sharedSlot >= 0) {
+            addSlot(sharedTypes(), state -> state.shared().orElseThrow());
+        }
         ghostSlot =
                 setup.ghost().isEmpty()
                         ? -1
@@ -84,6 +92,26 @@ public final class StateSpace implements FactTable {
                                 Stream.of(setup.ghost().get().getClass()),
                                 state -> state.ghost().orElseThrow());
         environmentSlot = setup.faults().happen() ? addSlot(reachableEnvironments()) : -1;
+    }
+
+    private void addPartSlots(ElementReads reads) {
+        var valuesByGroup = new HashMap<SharedPart.Group, List<List<Object>>>();
+        var initialValues =
+                initialStates.stream()
+                        .map(state -> requireInDeclaredDomain(state.shared().orElseThrow()))
+                        .map(shared -> reads.layout().split(shared).orElseThrow())
+                        .toList();
+        for (var part : reads.layout().initialParts()) {
+            var domain = new ArrayList<SharedPart>();
+            valuesByGroup
+                    .computeIfAbsent(part.group(), typeValues::valuesOf)
+                    .forEach(values ->
+                            domain.add(
+                                    new SharedPart(part.group(), part.key(), List.copyOf(values))));
+            initialValues.forEach(parts -> domain.add(parts.get(slotCount() - sharedSlot)));
+            domain.removeIf(it -> !it.group().isKeyed() && !reads.isAccepted(it));
+            addSlot(domain);
+        }
     }
 
     private Stream<Class<?>> sharedTypes() {
@@ -140,7 +168,9 @@ public final class StateSpace implements FactTable {
 
     /// As in the explorer, equal environments are one state, whatever the order of the faults.
     private Object lookupKeyOf(Object value) {
-        return value instanceof Environment ? value : equivalence.wrap(value);
+        return value instanceof Environment
+                ? value
+                : equivalence.wrap(value instanceof SharedPart part ? part.values() : value);
     }
 
     /// Enumerates the reachable states of the environment, that is, of the faults and clocks.
@@ -255,7 +285,19 @@ public final class StateSpace implements FactTable {
         return instance.hosts().size();
     }
 
-    /// Returns the slot of the shared variables, or -1.
+    /// Returns the analysis of reads, if the shared variables are split.
+    public Optional<ElementReads> elementReads() {
+        return elementReads;
+    }
+
+    /// Returns the slots of the parts of the shared variables; none if they are not split.
+    public IntStream partSlots() {
+        return IntStream.range(
+                sharedSlot,
+                sharedSlot + elementReads.map(it -> it.layout().initialParts().size()).orElse(0));
+    }
+
+    /// Returns the first slot of the shared variables, or -1.
     public int sharedSlot() {
         return sharedSlot;
     }
@@ -328,6 +370,9 @@ public final class StateSpace implements FactTable {
         if (slot < hostCount()) {
             return instance.hosts().get(slot).toString();
         }
+        if (factAt(firstFactId(slot)) instanceof SharedPart part) {
+            return part.name();
+        }
         return slot == sharedSlot ? "shared" : slot == ghostSlot ? "ghost" : "environment";
     }
 
@@ -335,7 +380,10 @@ public final class StateSpace implements FactTable {
     public List<DomainSize> domainSizes() {
         var domainSizes = new ArrayList<DomainSize>();
         for (int slot = 0; slot < slotCount(); slot++) {
-            domainSizes.add(new DomainSize(slotName(slot), domainSize(slot)));
+            if (!(factAt(firstFactId(slot)) instanceof SharedPart part
+                    && part.values().isEmpty())) {
+                domainSizes.add(new DomainSize(slotName(slot), domainSize(slot)));
+            }
         }
         for (var type : messageClasses) {
             long packetCount =

@@ -8,6 +8,7 @@ import com.google.common.primitives.Primitives;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.protocols.AtMost;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.In;
@@ -18,6 +19,7 @@ import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -71,6 +73,56 @@ final class TypeDomainEnumerator {
                 .forEach(domain::add);
         domainSizes.putIfAbsent(site, domain.size());
         return domain;
+    }
+
+    /// Returns the values of the parts of a group, which are the same for every key. The list may
+    /// contain duplicates.
+    List<List<Object>> valuesOf(SharedPart.Group group) {
+        var domains = new ArrayList<List<Object>>();
+        for (var component : group.components()) {
+            var site = DomainSite.of(group, domains.size());
+            domains.add(
+                    maxDomainSize == 0
+                            ? observedValues(site, Object.class)
+                            : domainOf(site, group.valueType(component)));
+            if (group.isKeyed()) {
+                describeKeys(component);
+            }
+        }
+        var values = new ArrayList<List<Object>>();
+        for (var added : observedValues.addedValuesOfType(SharedPart.class)) {
+            if (added instanceof SharedPart part && part.group().equals(group)) {
+                values.add(part.values());
+            }
+        }
+        if (domains.isEmpty() || combinationCount(domains) <= maxDomainSize) {
+            values.addAll(0, Lists.cartesianProduct(domains));
+            return values;
+        }
+        var reached =
+                observedValues.reachedValuesAt(DomainSite.of(group.recordClass())).stream()
+                        .flatMap(shared -> group.partsOf(shared).stream())
+                        .distinct()
+                        .filter(declaredDomains::satisfiesAnnotations)
+                        .map(SharedPart::values)
+                        .distinct()
+                        .toList();
+        values.addAll(0, reached);
+        var site =
+                new DomainSite(
+                        group.recordClass(), group.toString(), group.isKeyed() ? " elements" : "");
+        markRestricted(site, describeCount(reached.size(), Set.copyOf(values).size()));
+        return values;
+    }
+
+    private void describeKeys(RecordComponent component) {
+        var site = DomainSite.of(component);
+        int size = SharedPart.keysOf(observedValues.valuesAt(site).iterator().next()).size();
+        var description =
+                SharedPart.isMap(component)
+                        ? "maps with the %d initial keys".formatted(size)
+                        : "lists of length " + size;
+        derivedDomains.put(site, new FieldDomain(site.toString(), description, false));
     }
 
     List<FieldDomain> derivedDomains() {
@@ -321,15 +373,31 @@ final class TypeDomainEnumerator {
 
     private List<Object> restrictedDomain(DomainSite site, Class<?> type) {
         var domain = observedValues(site, type);
-        var description =
-                "only the %,d observed values. %s".formatted(domain.size(), boundsAdvice(site));
-        derivedDomains.put(site, new FieldDomain(site.toString(), description, true));
+        markRestricted(site, describeCount(site, domain));
         return domain;
+    }
+
+    private void markRestricted(DomainSite site, String countText) {
+        var description = "only the %s. %s".formatted(countText, boundsAdvice(site));
+        derivedDomains.put(site, new FieldDomain(site.toString(), description, true));
+    }
+
+    private String describeCount(DomainSite site, List<Object> domain) {
+        return describeCount(
+                domain.stream().filter(observedValues.reachedValuesAt(site)::contains).count(),
+                domain.size());
+    }
+
+    private static String describeCount(long observedCount, int totalCount) {
+        return "%,d observed values".formatted(observedCount)
+                + (observedCount == totalCount
+                        ? ""
+                        : " and %,d added".formatted(totalCount - observedCount));
     }
 
     private List<Object> derivedDomain(DomainSite site, Collection<Object> values) {
         var domain = new ArrayList<>(values);
-        var description = "%,d observed values".formatted(domain.size());
+        var description = describeCount(site, domain);
         if (!domain.isEmpty()
                 && domain.stream().allMatch(it -> it instanceof Integer || it instanceof Long)) {
             domain.sort(Comparator.comparingLong(it -> ((Number) it).longValue()));

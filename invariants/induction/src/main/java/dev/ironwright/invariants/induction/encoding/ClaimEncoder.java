@@ -28,6 +28,7 @@ public final class ClaimEncoder {
     private final ClaimType claimType;
     private final ClaimVariables claimVariables;
     private final Optional<VariableRange> witnessRange;
+    private final Optional<ElementEncoder> elementEncoder;
     private final long maxEvaluations;
 
     /// The result for a claim that is too large to enumerate. Only encoding it shows whether
@@ -43,6 +44,10 @@ public final class ClaimEncoder {
         witnessRange =
                 claimType.witness().map(witness -> ClaimVariables.rangeOf(stateSpace, witness));
         this.maxEvaluations = maxEvaluations;
+        elementEncoder =
+                ElementEncoder.appliesTo(stateSpace, claimType)
+                        ? Optional.of(new ElementEncoder(stateSpace, claimType, claimVariables))
+                        : Optional.empty();
         try {
             requireEnumerable();
         } catch (InductionException e) {
@@ -61,6 +66,7 @@ public final class ClaimEncoder {
         double evaluationCost =
                 claimVariables.countAssignments()
                         * witnessRange.map(VariableRange::size).orElse(1)
+                        * elementEncoder.map(ElementEncoder::estimateCost).orElse(1.0)
                         * subsetCost();
         if (evaluationCost > maxEvaluations) {
             throw new InductionException(
@@ -115,6 +121,9 @@ public final class ClaimEncoder {
     }
 
     private Formula violationOf(Object[] variableValues) {
+        if (elementEncoder.isPresent()) {
+            return elementEncoder.get().violationOf(variableValues);
+        }
         if (witnessRange.isPresent()) {
             return noWitnessCondition(variableValues, witnessRange.get());
         }

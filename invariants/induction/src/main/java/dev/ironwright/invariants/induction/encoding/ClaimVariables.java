@@ -9,6 +9,7 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.formula.VariableRange;
 import dev.ironwright.invariants.induction.symbolic.SymbolicInputs;
 import dev.ironwright.protocols.At;
@@ -67,7 +68,7 @@ final class ClaimVariables {
         return switch (component) {
             case Component.Hosts _, Component.Packets _ ->
                     addQuantifiedVariable(rangeOf(stateSpace, component));
-            case Component.SharedVariables _ -> stateVariableReader(stateSpace.sharedSlot());
+            case Component.SharedVariables _ -> sharedVariablesReader();
             case Component.GhostVariables _ -> stateVariableReader(stateSpace.ghostSlot());
             case Component.AllHosts(var stateClass) -> allHostsReader(stateClass);
             case Component.Abstraction(var _, var refinement) -> abstractionReader(refinement);
@@ -118,6 +119,18 @@ final class ClaimVariables {
         int variableIndex = variableRanges.size();
         variableRanges.add(variableRange);
         return variableValues -> variableValues[variableIndex];
+    }
+
+    /// For [ElementEncoder], the reader returns only the part that is not split.
+    private Function<Object[], Object> sharedVariablesReader() {
+        if (stateSpace.elementReads().isEmpty()
+                || ElementEncoder.appliesTo(stateSpace, claimType)) {
+            return stateVariableReader(stateSpace.sharedSlot());
+        }
+        var layout = stateSpace.elementReads().get().layout();
+        var partReaders = stateSpace.partSlots().mapToObj(this::stateVariableReader).toList();
+        return values ->
+                layout.join(partReaders.stream().map(it -> (SharedPart) it.apply(values)).toList());
     }
 
     private Function<Object[], Object> stateVariableReader(int slot) {
@@ -259,11 +272,15 @@ final class ClaimVariables {
     }
 
     Claim instantiateClaim(Object[] variableValues) {
+        return Records.construct(constructor, componentValues(variableValues));
+    }
+
+    Object[] componentValues(Object[] variableValues) {
         var componentValues = new Object[componentReaders.size()];
         for (int i = 0; i < componentValues.length; i++) {
             componentValues[i] = componentReaders.get(i).apply(variableValues);
         }
-        return Records.construct(constructor, componentValues);
+        return componentValues;
     }
 
     /// Runs model code, and returns `fallback` if it throws.

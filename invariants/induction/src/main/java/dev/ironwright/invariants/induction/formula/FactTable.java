@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 /// A numbering of facts. A state is the set of the facts that hold in it.
 ///
 /// A *fact* is a host in a state (an `At`), a packet in flight, a [SecondCopy] of a packet, or the
-/// value of the shared variables, the ghost variables or the environment.
+/// value of the shared variables, the ghost variables or the environment. Shared variables
+/// that are split have one [SharedPart] for each part instead.
 public interface FactTable {
     Instance instance();
 

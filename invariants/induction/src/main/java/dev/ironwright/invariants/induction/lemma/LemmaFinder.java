@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.invariants.induction.formula.FactTable;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
@@ -41,6 +42,7 @@ public final class LemmaFinder {
     private final Map<VariableSort, List<VariableSort>> elementSortsByFactSort = new HashMap<>();
     private final Map<VariableSort, ExistentialLemmas> existentialsBySubject = new HashMap<>();
     private final List<VariableSort> valueSorts;
+    private final List<SharedPart.Group> sharedGroups;
 
     /// A fact of the state to exclude, or a value from the bounds.
     private record CandidateValue(VariableSort sort, Object value, boolean isEssential) {}
@@ -54,6 +56,11 @@ public final class LemmaFinder {
         this.samples = new ArrayList<>(samples);
         this.language = language;
         traits = new ModelTraits(domainFacts, samples, javaText);
+        sharedGroups =
+                domainFacts.rangeOfMatching(SharedPart.class::isInstance).values().stream()
+                        .map(it -> ((SharedPart) it).group())
+                        .distinct()
+                        .toList();
         valueSorts = hasCollections(domainFacts) ? traits.valueSorts() : List.of();
     }
 
@@ -197,6 +204,16 @@ public final class LemmaFinder {
 
     private void addCandidateValues(
             Object fact, boolean isEssential, List<CandidateValue> candidateValues) {
+        if (fact instanceof SharedPart part && part.values().isEmpty()) {
+            return;
+        }
+        if (!sharedGroups.isEmpty() && sharedGroups.getFirst().recordClass().isInstance(fact)) {
+            // This instance is not split, but its lemmas must apply to the one that is.
+            sharedGroups.stream()
+                    .flatMap(group -> group.partsOf(fact).stream())
+                    .forEach(part -> addCandidateValues(part, isEssential, candidateValues));
+            return;
+        }
         var factSort = VariableSort.of(fact);
         candidateValues.add(new CandidateValue(factSort, fact, isEssential));
         for (var sort :

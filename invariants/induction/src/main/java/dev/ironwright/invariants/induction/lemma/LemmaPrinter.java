@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Invariant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -227,6 +228,15 @@ public final class LemmaPrinter {
         stateVariableNames.addAll(variableNames(VariableSort.Kind.VARIABLES));
         var mentionedNames = new HashSet<String>();
         var strippedSentence = sentence.replace(UNDEFINED_SUFFIX, "").replace(".message", "");
+        for (var entry : signature.elementNames().entrySet()) {
+            if (signature.sorts().get(entry.getKey()).isKeyed()) {
+                var key = entry.getValue();
+                strippedSentence =
+                        strippedSentence.replaceAll(
+                                "(\\w+)\\[" + Pattern.quote(key) + "]",
+                                key.matches("(other|third)[A-Z].*") ? "other $1" : "$1");
+            }
+        }
         var name = new StringBuilder();
         for (var token : TOKEN_PATTERN.matcher(strippedSentence).results().toList()) {
             var word = token.group(2);
@@ -259,6 +269,13 @@ public final class LemmaPrinter {
                         signature.sorts().get(i).javaDeclaration(formatter, variableName));
             }
         }
+        signature
+                .keySorts()
+                .forEach((i, sort) ->
+                        componentDeclarations.add(
+                                sort.javaDeclaration(
+                                        formatter,
+                                        Objects.requireNonNull(signature.elementNames().get(i)))));
         conclusions.forEach(it -> it.declarations(formatter).forEach(componentDeclarations::add));
         if (lemma.tests().anyMatch(Term::readsBounds)
                 || lemma.conclusions().stream()
@@ -310,18 +327,16 @@ public final class LemmaPrinter {
     /// the lemma quantifies over. Tabs in the condition are expanded to continuation indents.
     private String withQuantifiers(String condition) {
         var quantifierPrefix = new StringBuilder();
-        signature
-                .elementNames()
-                .forEach((i, name) ->
-                        quantifierPrefix.append(
-                                "%s.stream().allMatch(%s ->\n%s"
-                                        .formatted(
-                                                collectionExpression(i).javaCode(),
-                                                name,
-                                                " ".repeat(16))));
+        var streamedNames = new LinkedHashMap<>(signature.elementNames());
+        streamedNames.keySet().removeAll(signature.keySorts().keySet());
+        streamedNames.forEach((i, name) ->
+                quantifierPrefix.append(
+                        "%s.stream().allMatch(%s ->\n%s"
+                                .formatted(
+                                        collectionExpression(i).javaCode(), name, " ".repeat(16))));
         return quantifierPrefix
                 + condition.replace("\t", " ".repeat(24))
-                + ")".repeat(signature.elementNames().size());
+                + ")".repeat(streamedNames.size());
     }
 
     /// Returns the lemma as a Java expression: a disjunction of its negated literals. Checks

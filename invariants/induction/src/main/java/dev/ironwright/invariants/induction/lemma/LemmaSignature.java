@@ -35,6 +35,9 @@ final class LemmaSignature {
     /// owner.
     private final Map<Integer, String> elementNames = new LinkedHashMap<>();
 
+    /// The collection in the bounds that a key ranges over, for the keys that have one.
+    private final Map<Integer, VariableSort> keySorts = new LinkedHashMap<>();
+
     private final VariableBinding binding = new VariableBinding();
     private final LemmaLanguage language;
     private final List<Atom> atoms;
@@ -59,6 +62,13 @@ final class LemmaSignature {
                     earlierIndex < 0
                             ? uniqueName(sort.variableName())
                             : variableNames.get(earlierIndex));
+            if (sort.isKeyed()) {
+                var keySort = sort.group().flatMap(traits::keySort);
+                keySort.ifPresent(it -> keySorts.put(variableNames.size() - 1, it));
+                elementNames.put(
+                        variableNames.size() - 1,
+                        uniqueName(keySort.map(VariableSort::variableName).orElse("key")));
+            }
             var nestedCollection = sort.nestedCollection();
             if (nestedCollection.isPresent()) {
                 elementNames.put(
@@ -114,6 +124,10 @@ final class LemmaSignature {
 
     Map<Integer, String> elementNames() {
         return elementNames;
+    }
+
+    Map<Integer, VariableSort> keySorts() {
+        return keySorts;
     }
 
     List<VariableSort> sorts() {

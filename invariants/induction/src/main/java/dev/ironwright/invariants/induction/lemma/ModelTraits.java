@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.invariants.induction.formula.FactTable;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.kind.NumberKinds;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.At;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The properties of a model that determine the vocabulary of its lemmas.
@@ -253,6 +255,25 @@ final class ModelTraits {
                                 .ifPresent(domainName ->
                                         addValueSort(sortsByDomain, domainName, parameter)));
         return List.copyOf(sortsByDomain.values());
+    }
+
+    /// Returns the collection in the bounds that holds a group's keys in all sampled instances.
+    Optional<VariableSort> keySort(SharedPart.Group group) {
+        return valueSorts().stream()
+                .filter(sort ->
+                        instances.stream()
+                                .allMatch(it ->
+                                        Set.copyOf(sort.parameterValues(it))
+                                                .equals(initialKeys(group, it))))
+                .findFirst();
+    }
+
+    private static Set<Object> initialKeys(SharedPart.Group group, Instance instance) {
+        return instance.setup().shared().stream()
+                .filter(group.recordClass()::isInstance)
+                .flatMap(it -> group.partsOf(it).stream())
+                .map(SharedPart::key)
+                .collect(Collectors.toSet());
     }
 
     private boolean isCollectionDomain(String domainName) {

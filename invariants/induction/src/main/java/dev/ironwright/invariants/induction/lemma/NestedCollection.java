@@ -1,13 +1,16 @@
 package dev.ironwright.invariants.induction.lemma;
 
+import com.google.common.collect.Lists;
 import com.google.common.reflect.TypeToken;
 
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.kind.NumberKind;
 import dev.ironwright.invariants.induction.kind.NumberKinds;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,11 +77,20 @@ record NestedCollection(List<Method> accessorPath, Type elementType) {
         return TypeToken.of(elementType).getRawType();
     }
 
+    /// Returns the position of the group's component that contains this collection, or -1.
+    int positionIn(SharedPart.Group group) {
+        return Lists.transform(group.components(), RecordComponent::getName)
+                .indexOf(accessorPath.getFirst().getName());
+    }
+
     Collection<?> elementsIn(Object record) {
         var value = record;
         for (var accessor : accessorPath) {
             try {
-                value = accessor.invoke(value);
+                value =
+                        value instanceof SharedPart part
+                                ? part.values().get(positionIn(part.group()))
+                                : accessor.invoke(value);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException("cannot read " + accessor, e);
             }

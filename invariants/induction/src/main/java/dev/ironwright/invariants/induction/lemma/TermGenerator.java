@@ -5,6 +5,7 @@ import com.google.common.reflect.TypeParameter;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.formula.VariableRange;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
@@ -68,11 +69,16 @@ final class TermGenerator {
                         "bounds");
         addWithDerivedTerms(boundsTerm.usedAs(Term.Usage.WHOLE), 0);
         for (int i = 0; i < sorts.size(); i++) {
-            if (variableNames.indexOf(variableNames.get(i)) == i) {
+            var group = sorts.get(i).group();
+            if (group.isPresent()) {
+                var part = Term.variable(binding, i, SharedPart.class, variableNames.get(i));
+                PartTerms.of(part, group.get(), elementNames.getOrDefault(i, ""), traits)
+                        .forEach(term -> addWithDerivedTerms(term, 1));
+            } else if (variableNames.indexOf(variableNames.get(i)) == i) {
                 addVariableTerms(i, sorts.get(i), variableNames.get(i));
             }
             var elementName = elementNames.get(i);
-            if (elementName != null) {
+            if (elementName != null && !sorts.get(i).isKeyed()) {
                 addWithDerivedTerms(
                         Term.elementVariable(
                                         binding,

@@ -2,8 +2,10 @@ package dev.ironwright.invariants.induction.lemma;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.formula.VariableRange;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.In;
@@ -13,6 +15,7 @@ import dev.ironwright.protocols.model.Parameter;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,13 +26,15 @@ import javax.lang.model.SourceVersion;
 ///
 /// @param parameter the action parameter whose domain a [Kind#VALUE] ranges over
 /// @param nestedCollection the collection inside a fact, if the component is one of its elements
+/// @param group the group, if the component is a part of shared variables that are split
 record VariableSort(
         Kind kind,
         Class<?> type,
         Optional<Parameter> parameter,
-        Optional<NestedCollection> nestedCollection) {
+        Optional<NestedCollection> nestedCollection,
+        Optional<SharedPart.Group> group) {
     VariableSort(Kind kind, Class<?> type, Optional<Parameter> parameter) {
-        this(kind, type, parameter, Optional.empty());
+        this(kind, type, parameter, Optional.empty(), Optional.empty());
     }
 
     enum Kind {
@@ -47,6 +52,7 @@ record VariableSort(
             Comparator.comparing(VariableSort::kind)
                     .thenComparing(sort -> sort.type.getName())
                     .thenComparing(VariableSort::variableName)
+                    .thenComparing(sort -> sort.group.map(Object::toString).orElse(""))
                     .thenComparing(sort ->
                             sort.nestedCollection
                                     .map(it -> it.accessorText().commentText())
@@ -60,21 +66,37 @@ record VariableSort(
                     new VariableSort(Kind.PACKET, packet.message().getClass(), Optional.empty());
             case SecondCopy(var packet) ->
                     new VariableSort(Kind.COPY, packet.message().getClass(), Optional.empty());
+            case SharedPart part ->
+                    new VariableSort(
+                            Kind.VARIABLES,
+                            part.group().recordClass(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(part.group()));
             default -> new VariableSort(Kind.VARIABLES, fact.getClass(), Optional.empty());
         };
     }
 
     /// Returns the sorts of the elements that facts of this sort contain.
     List<VariableSort> elementSorts() {
-        return kind == Kind.COPY
+        return kind == Kind.COPY || isKeyed()
                 ? List.of()
                 : NestedCollection.findAllIn(type).stream()
-                        .map(it -> new VariableSort(kind, type, parameter, Optional.of(it)))
+                        .filter(it -> group.isEmpty() || it.positionIn(group.get()) >= 0)
+                        .map(it -> new VariableSort(kind, type, parameter, Optional.of(it), group))
                         .toList();
+    }
+
+    /// Returns whether the component stands for a key of split lists or maps.
+    boolean isKeyed() {
+        return group.filter(SharedPart.Group::isKeyed).isPresent();
     }
 
     /// Returns the values that a fact provides for a component of this sort.
     Stream<Object> valuesIn(Object fact) {
+        if (group.isPresent() && !(fact instanceof SharedPart)) {
+            return group.get().partsOf(fact).stream().flatMap(this::valuesIn);
+        }
         var factRecord =
                 switch (fact) {
                     case At<?> host -> host.state();
@@ -93,15 +115,26 @@ record VariableSort(
             return VariableRange.ofConstants(parameterValues(facts.instance()));
         }
         var ownerSort = new VariableSort(kind, type, parameter);
+        var splitGroups = new HashSet<Optional<SharedPart.Group>>();
         var values = new ArrayList<>();
         var factIds = ImmutableIntArray.builder();
         for (int factId = 0; factId < facts.size(); factId++) {
-            if (ownerSort.equals(of(facts.factAt(factId)))) {
+            var factSort = of(facts.factAt(factId));
+            if (kind == Kind.VARIABLES && factSort.type == type && factSort.group.isPresent()) {
+                splitGroups.add(factSort.group);
+            }
+            if (ownerSort.equals(factSort) || group.isPresent() && group.equals(factSort.group)) {
                 for (var value : valuesIn(facts.factAt(factId)).toList()) {
                     values.add(value);
                     factIds.add(factId);
                 }
             }
+        }
+        if (!splitGroups.isEmpty() && !splitGroups.contains(group)) {
+            // An empty range would make the lemma hold vacuously.
+            throw new InductionException(
+                    "the lemmas read the shared variables in parts that these bounds do not have."
+                            + " Infer the lemmas at these bounds.");
         }
         return new VariableRange(values, factIds.build());
     }
@@ -132,6 +165,9 @@ record VariableSort(
 
     /// Returns the expression for the collection of a sort of elements.
     Term.ExpressionText collectionExpression(String ownerName) {
+        if (isKeyed()) {
+            return PartTerms.keysExpression(group.orElseThrow(), ownerName);
+        }
         var accessorText = nestedCollection.orElseThrow().accessorText();
         var accessorCode = kind == Kind.HOST ? ".state()" : kind == Kind.PACKET ? ".message()" : "";
         return new Term.ExpressionText(

@@ -7,8 +7,10 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.steps.ModelInvoker;
 import dev.ironwright.explorer.tables.InboxActions;
+import dev.ironwright.invariants.induction.domain.ElementReads;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
+import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Environment;
@@ -26,6 +28,7 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Records;
+import dev.ironwright.protocols.model.StepRunner;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -42,6 +45,10 @@ final class ActionTransitions {
     private final int receivedFactId;
     private final int hostIndex;
 
+    /// Present if the action accesses shared variables that are split. The facts of a transition
+    /// then continue, after those of [#accessedSlots], with the elements that it accesses.
+    private final Optional<ElementReads> elementReads;
+
     /// @param accessedSlots the acting host or the shared variables, then the other variables
     ///   read
     /// @param receivedFactId the fact of the received packet, or -1
@@ -57,12 +64,73 @@ final class ActionTransitions {
         this.receivedFactId = receivedFactId;
         this.invoker = invoker;
         hostIndex = action.type().isOfNoHost() ? -1 : accessedSlots.get(0);
+        elementReads = space.elementReads().filter(_ -> accessedSlots.contains(space.sharedSlot()));
     }
 
     /// Returns the number of evaluations that [#generateTransitions] needs. Further
     /// evaluations for the contents of an inbox are charged as they occur.
     double evaluationCount() {
         return accessedSlots.stream().mapToDouble(space::domainSize).reduce(1, (a, b) -> a * b);
+    }
+
+    /// Estimates the evaluations that elements of the shared variables add.
+    double estimateElementEvaluations() {
+        if (elementReads.isEmpty()) {
+            return 0;
+        }
+        return evaluationCount()
+                * ElementReads.mean(random -> {
+                    var facts =
+                            ImmutableIntArray.copyOf(
+                                    accessedSlots.stream()
+                                            .map(slot ->
+                                                    space.firstFactId(slot)
+                                                            + random.nextInt(
+                                                                    space.domainSize(slot))));
+                    return elementReads.get().estimateLeaves(facts, stepCall(facts), random);
+                });
+    }
+
+    private ElementReads.Call stepCall(ImmutableIntArray facts) {
+        return (shared, convert) ->
+                StepRunner.evaluate(
+                        (Action<?>) convert.apply(action.action()),
+                        hostIndex < 0 ? shared : convert.apply(valueAt(facts, 0)),
+                        action.action() instanceof ReadHosts
+                                ? convert.apply(actionInput(facts))
+                                : shared,
+                        space.instance().local(hostIndex));
+    }
+
+    /// Extends the facts by each combination of the elements that the action accesses.
+    private void forEachExtension(
+            ImmutableIntArray facts, WorkLimit workLimit, Consumer<ImmutableIntArray> sink) {
+        int slot =
+                elementReads.isEmpty() ? -1 : elementReads.get().nextSlot(facts, stepCall(facts));
+        if (slot < 0) {
+            sink.accept(facts);
+            return;
+        }
+        workLimit.chargeEvaluations(space.domainSize(slot));
+        space.factIdsOf(slot)
+                .forEach(factId ->
+                        forEachExtension(ElementReads.extend(facts, factId), workLimit, sink));
+    }
+
+    private boolean isSplit(int position) {
+        return elementReads.isPresent() && accessedSlots.get(position) == space.sharedSlot();
+    }
+
+    private Object valueAt(ImmutableIntArray facts, int position) {
+        return isSplit(position)
+                ? elementReads.orElseThrow().sharedValue(facts)
+                : space.valueOfFact(facts.get(position));
+    }
+
+    private ImmutableIntArray slotsOf(ImmutableIntArray facts) {
+        return elementReads.isEmpty()
+                ? accessedSlots
+                : ImmutableIntArray.copyOf(facts.stream().map(space::slotOf));
     }
 
     /// @param onSend is called for each packet before its fact is looked up
@@ -79,12 +147,16 @@ final class ActionTransitions {
         for (var factIds : Lists.cartesianProduct(factIdsBySlot)) {
             var factsBefore = ImmutableIntArray.copyOf(factIds);
             if (inbox.isEmpty()) {
-                toTransitions(
-                                factsBefore,
-                                enablingCondition,
-                                evaluateAction(factsBefore, actionInput(factsBefore)),
-                                onSend)
-                        .forEach(transitionSink);
+                forEachExtension(
+                        factsBefore,
+                        workLimit,
+                        facts ->
+                                toTransitions(
+                                                facts,
+                                                enablingCondition,
+                                                evaluateAction(facts, actionInput(facts)),
+                                                onSend)
+                                        .forEach(transitionSink));
                 continue;
             }
             var guards =
@@ -139,16 +211,21 @@ final class ActionTransitions {
     private Object actionInput(ImmutableIntArray factsBefore) {
         return switch (action.action()) {
             case Receive<?, ?> _ -> space.packetOfFact(receivedFactId);
-            case PairAction<?, ?> _, HostSharedAction<?, ?> _ -> space.factAt(factsBefore.get(1));
+            case PairAction<?, ?> _ -> space.factAt(factsBefore.get(1));
+            case HostSharedAction<?, ?> _ -> valueAt(factsBefore, 1);
             case ReadHosts<?, ?> _ ->
-                    new Hosts((List) factsBefore.stream().skip(1).mapToObj(space::factAt).toList());
+                    new Hosts(
+                            (List)
+                                    factsBefore.subArray(1, accessedSlots.length()).stream()
+                                            .mapToObj(space::factAt)
+                                            .toList());
             case HostAction<?> _, SharedAction<?> _, ReadInbox<?, ?> _ ->
                     space.valueOfFact(factsBefore.get(0));
         };
     }
 
     private StepEvaluation evaluateAction(ImmutableIntArray factsBefore, Object input) {
-        var ownState = space.valueOfFact(factsBefore.get(0));
+        var ownState = valueAt(factsBefore, 0);
         return StepEvaluation.evaluate(
                 () -> errorSite(ownState),
                 () -> invokeAction(actionAt(factsBefore), ownState, input));
@@ -213,8 +290,7 @@ final class ActionTransitions {
                 switch (evaluation.outcome().get()) {
                     case Outcome.Skip<?> _ -> List.of();
                     // A ghost may observe the step, and a packet may be consumed.
-                    case Outcome.Stay<?> _ ->
-                            List.of(Outcome.to(space.valueOfFact(factsBefore.get(0))));
+                    case Outcome.Stay<?> _ -> List.of(Outcome.to(valueAt(factsBefore, 0)));
                     case Outcome.Move<?> move -> List.of(move);
                     case Outcome.OneOf<?>(var alternatives) -> alternatives;
                 };
@@ -237,9 +313,12 @@ final class ActionTransitions {
             outcomeMove.shared().ifPresent(writtenValues::add);
         }
         for (int i = 0; i < writtenValues.size(); i++) {
-            factsAfter[i] = space.factIdOf(accessedSlots.get(i), writtenValues.get(i));
-            if (factsAfter[i] < 0) {
-                outOfDomainValues.add(writtenValues.get(i));
+            if (!write(i, writtenValues.get(i), factsAfter, outOfDomainValues)) {
+                return outOfDomainTransition(
+                        factsBefore,
+                        guard,
+                        List.of(),
+                        DomainViolation.ofChangedKeys(writtenValues.get(i)));
             }
         }
         var sentPackets = new ArrayList<Packet<?>>();
@@ -258,22 +337,15 @@ final class ActionTransitions {
                 .filter(packet -> space.factIdOf(packet) < 0)
                 .forEach(outOfDomainValues::add);
         if (!outOfDomainValues.isEmpty()) {
-            var messagePrefix =
-                    outOfDomainValues.getFirst() instanceof Packet
-                            ? "the step sends "
-                            : "the next state is ";
+
             return outOfDomainTransition(
-                    factsBefore,
-                    guard,
-                    sentPackets,
-                    new DomainViolation(
-                            messagePrefix + outOfDomainValues.getFirst(), outOfDomainValues));
+                    factsBefore, guard, sentPackets, DomainViolation.of(outOfDomainValues));
         }
         var signature =
                 new TransitionSignature(
                         action.type().name(),
                         toStep(factsBefore, sentPackets),
-                        accessedSlots,
+                        slotsOf(factsBefore),
                         receivedFactId,
                         receivedFactId >= 0 && space.instance().setup().network().consumes(),
                         ImmutableIntArray.copyOf(sentPackets.stream().mapToInt(space::factIdOf)),
@@ -286,6 +358,33 @@ final class ActionTransitions {
                 Optional.empty());
     }
 
+    /// Replaces the facts of a variable. Returns false if its slots cannot represent the value.
+    private boolean write(int position, Object value, int[] facts, List<Object> outOfDomainValues) {
+        if (!isSplit(position)) {
+            replaceFact(position, value, facts, outOfDomainValues);
+            return true;
+        }
+        var parts = elementReads.orElseThrow().layout().split(value);
+        for (int i = position; parts.isPresent() && i < facts.length; i++) {
+            if (space.factAt(facts[i]) instanceof SharedPart) {
+                replaceFact(
+                        i,
+                        parts.get().get(space.slotOf(facts[i]) - space.sharedSlot()),
+                        facts,
+                        outOfDomainValues);
+            }
+        }
+        return parts.isPresent();
+    }
+
+    private void replaceFact(
+            int position, Object value, int[] facts, List<Object> outOfDomainValues) {
+        facts[position] = space.factIdOf(space.slotOf(facts[position]), value);
+        if (facts[position] < 0) {
+            outOfDomainValues.add(value);
+        }
+    }
+
     private LocalTransition outOfDomainTransition(
             ImmutableIntArray factsBefore,
             Formula guard,
@@ -296,7 +395,7 @@ final class ActionTransitions {
                 new TransitionSignature(
                         action.type().name(),
                         toStep(factsBefore, sentPackets),
-                        accessedSlots,
+                        slotsOf(factsBefore),
                         receivedFactId,
                         false,
                         noPackets,

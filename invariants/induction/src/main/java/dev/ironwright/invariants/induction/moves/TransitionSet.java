@@ -51,7 +51,7 @@ public final class TransitionSet {
     private final Deque<ActionTransitions> pendingEvaluations = new ArrayDeque<>();
     private final Map<TransitionSignature, List<LocalTransition>> transitionsBySignature =
             new LinkedHashMap<>();
-    private final Map<Integer, List<LocalTransition>> transitionsByFirstFact = new HashMap<>();
+    private final Map<Integer, List<LocalTransition>> transitionsByRequiredFact = new HashMap<>();
     private final GhostUpdates ghostUpdates;
 
     /// @param maxEvaluations the maximum number of evaluations of actions
@@ -127,6 +127,7 @@ public final class TransitionSet {
                 new ActionTransitions(
                         space, invoker, action, ImmutableIntArray.copyOf(slots), receivedFactId);
         workLimit.chargeEvaluations(actionTransitions.evaluationCount());
+        workLimit.expectEvaluations(actionTransitions.estimateElementEvaluations());
         pendingEvaluations.add(actionTransitions);
     }
 
@@ -194,12 +195,14 @@ public final class TransitionSet {
                         transition.guard(),
                         transition.domainViolation());
         sameSignatureTransitions.add(internedTransition);
-        int firstFactId =
+        // Elements come last, and are more selective than the unsplit components.
+        int position = space.elementReads().isPresent() ? transition.factsBefore().length() - 1 : 0;
+        int requiredFactId =
                 transition.factsBefore().isEmpty()
                         ? signature.receivedFactId()
-                        : transition.factsBefore().get(0);
-        transitionsByFirstFact
-                .computeIfAbsent(firstFactId, _ -> new ArrayList<>())
+                        : transition.factsBefore().get(position);
+        transitionsByRequiredFact
+                .computeIfAbsent(requiredFactId, _ -> new ArrayList<>())
                 .add(internedTransition);
     }
 
@@ -230,7 +233,8 @@ public final class TransitionSet {
     public Stream<FactStep> stepsFrom(BitSet state, Set<String> actionNames) {
         return state.stream()
                 .boxed()
-                .flatMap(factId -> transitionsByFirstFact.getOrDefault(factId, List.of()).stream())
+                .flatMap(factId ->
+                        transitionsByRequiredFact.getOrDefault(factId, List.of()).stream())
                 .filter(transition ->
                         transition.isEnabled(state)
                                 && actionNames.contains(transition.signature().actionName()))

@@ -9,6 +9,7 @@ final class WorkLimit {
     private final StateSpace space;
     private final long maxEvaluations;
     private double chargedEvaluations;
+    private double expectedEvaluations;
 
     WorkLimit(StateSpace space, long maxEvaluations) {
         this.space = space;
@@ -17,7 +18,17 @@ final class WorkLimit {
 
     void chargeEvaluations(double additionalEvaluations) {
         chargedEvaluations += additionalEvaluations;
-        if (chargedEvaluations > maxEvaluations) {
+        requireWithinLimit(chargedEvaluations);
+    }
+
+    /// Announces work that is charged only while it is done, because its amount is an estimate.
+    void expectEvaluations(double estimate) {
+        expectedEvaluations += estimate;
+        requireWithinLimit(expectedEvaluations);
+    }
+
+    private void requireWithinLimit(double evaluations) {
+        if (evaluations > maxEvaluations) {
             throw new InductionException(
                     "the steps of the model have too many inputs for induction (the limit is %,d). %s"
                             .formatted(maxEvaluations, space.sizeReductionAdvice()));

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.induction.solver;
 import com.google.common.base.Suppliers;
 
 import dev.ironwright.invariants.induction.budget.InductionLimits;
+import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.domain.StateSpace;
@@ -84,9 +85,57 @@ public final class InductionProblem {
     }
 
     /// Prepares an instance with the largest domains for which the most claims can be encoded.
+    /// The shared variables are split if they have too many values as a whole.
     ///
     /// @throws InductionException if the instance is too large even for the observed values
     public static InductionProblem withLargestDomains(
+            Instance instance, ObservedValues observedValues, InductionLimits limits) {
+        if (observedValues.isLayoutFixed()) {
+            return withCurrentLayout(instance, observedValues, limits);
+        }
+        var split = trySplitting(instance, observedValues, limits);
+        var problem = split.orElse(null);
+        if (problem == null || !problem.unsupportedReasons.isEmpty()) {
+            observedValues.keepSharedVariablesWhole();
+            try {
+                var whole = withCurrentLayout(instance, observedValues, limits);
+                problem =
+                        split.filter(it ->
+                                        it.unsupportedReasons.size()
+                                                <= whole.unsupportedReasons.size())
+                                .orElse(whole);
+            } catch (InductionException e) {
+                problem = split.orElseThrow(() -> e);
+            }
+        }
+        observedValues.fixLayout(problem.space);
+        return problem;
+    }
+
+    /// Returns the problem with split shared variables, unless they are small or cannot be split.
+    private static Optional<InductionProblem> trySplitting(
+            Instance instance, ObservedValues observedValues, InductionLimits limits) {
+        try {
+            if (!observedValues.splitSharedVariables(instance)) {
+                return Optional.empty();
+            }
+            var space = new StateSpace(instance, observedValues, limits.maxValuesPerType());
+            double valueCount =
+                    space.partSlots().mapToDouble(space::domainSize).reduce(1, (a, b) -> a * b);
+            boolean isLarge =
+                    valueCount > MAX_DERIVED_DOMAIN_SIZE
+                            || space.hostCount() == 0
+                                    && space.derivedDomains().stream()
+                                            .anyMatch(FieldDomain::isRestricted);
+            return isLarge
+                    ? Optional.of(withCurrentLayout(instance, observedValues, limits))
+                    : Optional.empty();
+        } catch (InductionException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static InductionProblem withCurrentLayout(
             Instance instance, ObservedValues observedValues, InductionLimits limits) {
         InductionProblem bestProblem = null;
         InductionException firstFailure = null;
