@@ -97,7 +97,7 @@ final class LemmaGeneralizer {
             var prover =
                     provers.size() < MAX_PROVERS
                             ? proversBySample.computeIfAbsent(
-                                    sample, it -> createProver(it, request))
+                                    sample, it -> createProver(it, request, provers.getFirst()))
                             : Optional.<Prover>empty();
             if (prover.isEmpty() || provers.contains(prover.get())) {
                 continue;
@@ -124,7 +124,8 @@ final class LemmaGeneralizer {
     }
 
     /// Returns a prover for the instance of a sample, unless that is too large.
-    static Optional<Prover> createProver(StateSample sample, InferenceRequest request) {
+    static Optional<Prover> createProver(
+            StateSample sample, InferenceRequest request, Prover firstProver) {
         var requestedLimits = request.limits();
         var limits =
                 new InductionLimits(
@@ -134,6 +135,7 @@ final class LemmaGeneralizer {
                         requestedLimits.timeLimitPerClaim());
         var observedValues = new ObservedValues(() -> sample);
         try {
+            observedValues.splitLike(firstProver.problem().space(), sample.instance());
             var problem = new InductionProblem(sample.instance(), observedValues, limits);
             return problem.space().derivedDomains().stream().anyMatch(FieldDomain::isRestricted)
                     ? Optional.empty()

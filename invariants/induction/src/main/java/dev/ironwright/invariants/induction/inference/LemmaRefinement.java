@@ -133,7 +133,10 @@ final class LemmaRefinement {
             samples.sampleIfSafe(instance)
                     .flatMap(sample ->
                             proversBySample.computeIfAbsent(
-                                    sample, it -> LemmaGeneralizer.createProver(it, request)))
+                                    sample,
+                                    it ->
+                                            LemmaGeneralizer.createProver(
+                                                    it, request, provers.getFirst())))
                     .filter(prover -> !provers.contains(prover) && refutesCandidate(prover))
                     .ifPresent(prover -> {
                         provers.add(prover);
