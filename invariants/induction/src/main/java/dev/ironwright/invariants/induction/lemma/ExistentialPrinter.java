@@ -48,7 +48,7 @@ record ExistentialPrinter(Existential existential) {
         var predicate = witnessName() + " -> " + String.join("\n\t        && ", conjuncts);
         if (existential.quorum().isEmpty()) {
             return conjuncts.isEmpty()
-                    ? witnesses + ".size() > 0"
+                    ? (isAboutPackets() ? "!%s.isEmpty()" : "%s.size() > 0").formatted(witnesses)
                     : witnesses + ".stream()\n\t.anyMatch(" + predicate + ")";
         }
         var count =
@@ -75,8 +75,8 @@ record ExistentialPrinter(Existential existential) {
                 .map(it -> it.textTemplate().commentText())
                 .map(quorum ->
                         isAboutPackets()
-                                ? quorum + " of the senders have " + witness + " in the network"
-                                : conditions + " for " + quorum + " of the hosts " + witnessName())
+                                ? quorum + " of the hosts have " + witness + " in flight"
+                                : quorum + " of the hosts are " + witness)
                 .orElse("there is " + witness + (isAboutPackets() ? " in the network" : ""));
     }
 

@@ -26,6 +26,7 @@ import javax.lang.model.SourceVersion;
 public final class LemmaPrinter {
     private static final int MAX_NAME_LENGTH = 60;
     private static final int MAX_LINE_LENGTH = 92;
+    private static final Pattern COMMENT_LINE = Pattern.compile(".{1,86}( |$)|\\S+");
     private static final Pattern TOKEN_PATTERN = Pattern.compile("(\\.?)([\\p{L}\\p{N}_=!<>+]+)");
 
     /// A comparison that only says which hosts and packets are meant. Names omit it.
@@ -37,7 +38,7 @@ public final class LemmaPrinter {
             Map.of(
                     "==", "Is", "!=", "IsNot", "<", "Below", ">=", "AtLeast", "+", "Plus", ">",
                     "Above", "<=", "AtMost");
-    private static final Set<String> FILLER_WORDS = Set.of("a", "the", "of", "size", "message");
+    private static final Set<String> FILLER_WORDS = Set.of("a", "the", "size", "message");
 
     private final Lemma lemma;
     private final List<ExistentialPrinter> conclusions;
@@ -227,7 +228,10 @@ public final class LemmaPrinter {
         var stateVariableNames = new HashSet<>(variableNames(VariableSort.Kind.HOST));
         stateVariableNames.addAll(variableNames(VariableSort.Kind.VARIABLES));
         var mentionedNames = new HashSet<String>();
-        var strippedSentence = sentence.replace(UNDEFINED_SUFFIX, "").replace(".message", "");
+        var strippedSentence =
+                sentence.replace(UNDEFINED_SUFFIX, "")
+                        .replace(" - ", " minus ")
+                        .replace(".message", "");
         for (var entry : signature.elementNames().entrySet()) {
             if (signature.sorts().get(entry.getKey()).isKeyed()) {
                 var key = entry.getValue();
@@ -314,13 +318,21 @@ public final class LemmaPrinter {
         }\
         """
                 .formatted(
-                        englishSentence(),
+                        wrapComment(englishSentence()),
                         header,
                         header.length() + implementsClause.length() < MAX_LINE_LENGTH
                                 ? " "
                                 : "\n        ",
                         implementsClause,
                         withQuantifiers(javaExpression(formatter)));
+    }
+
+    private static String wrapComment(String sentence) {
+        return COMMENT_LINE
+                .matcher(sentence)
+                .results()
+                .map(line -> line.group().strip())
+                .collect(Collectors.joining("\n/// "));
     }
 
     /// Wraps the source code of a condition in one `allMatch` call for each collection that

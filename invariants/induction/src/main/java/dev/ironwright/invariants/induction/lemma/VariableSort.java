@@ -153,7 +153,8 @@ record VariableSort(
 
     /// Returns the name of a component that holds all hosts or packets of this sort.
     String pluralName() {
-        return variableName() + (kind == Kind.HOST ? "Hosts" : "Packets");
+        var suffix = kind == Kind.HOST ? "Host" : "Packet";
+        return variableName() + (type.getSimpleName().endsWith(suffix) ? "" : suffix) + "s";
     }
 
     static String toVariableName(String typeName) {

@@ -30,8 +30,10 @@ public record InferenceDocument(InferenceResult inferenceResult) {
         if (inferenceResult.outcome() instanceof InferenceOutcome.Inductive inductiveResult) {
             if (!inductiveResult.lemmas().isEmpty()) {
                 out.addHeading(
-                        "Add these lemmas to "
-                                + inferenceResult.instance().model().type().getSimpleName());
+                        otherBoundsRemark().isEmpty()
+                                ? "Add these lemmas to "
+                                        + inferenceResult.instance().model().type().getSimpleName()
+                                : "Lemmas for these bounds only" + otherBoundsRemark());
             }
             for (var lemma : inductiveResult.lemmas()) {
                 out.addGap();
@@ -322,12 +324,14 @@ public record InferenceDocument(InferenceResult inferenceResult) {
         return new Sentence(
                 violationRemark.isEmpty() ? Severity.GOOD : Severity.CAUTION,
                 "inductive",
-                " within the bounds%s, not proved for all sizes: %s with %s%s, %s"
+                " within the bounds%s%s: %s with %s, %s"
                         .formatted(
                                 InductionDocument.domainQualifier(inductiveResult.domains()),
+                                violationRemark.isEmpty()
+                                        ? ", not proved for all sizes"
+                                        : " only" + violationRemark,
                                 TextFormat.joinWithAnd(inferenceResult.propertyNames()),
                                 TextFormat.formatCount(inductiveResult.lemmas().size(), "lemma"),
-                                violationRemark,
                                 TextFormat.formatDuration(inferenceResult.elapsed())));
     }
 

@@ -42,7 +42,7 @@ public record ProofDocument(
     /// Returns the heading of the inferred lemmas, which states whether they are proved.
     public String lemmasHeading() {
         return proofReport.isProved()
-                ? "Inferred lemmas; add them to %s to prove it without inference"
+                ? "Inferred lemmas; add those that %s lacks to prove it without inference"
                         .formatted(loadedModel.model().type().getSimpleName())
                 : "Candidate lemmas, which are not proved";
     }
