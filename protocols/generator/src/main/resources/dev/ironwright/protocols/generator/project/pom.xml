@@ -15,10 +15,10 @@
   </properties>
 
   <repositories>
-    <!-- Ironwright's libraries are part of this project. -->
+    <!-- Ironwright's libraries are in the root folder of the build, which contains .mvn. -->
     <repository>
       <id>ironwright</id>
-      <url>file://${project.basedir}/maven-repository</url>
+      <url>file://${maven.multiModuleProjectDirectory}/maven-repository</url>
     </repository>
   </repositories>
 
