@@ -16,24 +16,14 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ProtocolClass;
 import dev.ironwright.protocols.model.MistakeException;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Builds the assertion message of a failed check: the verdict, the counterexample and the path
 /// of the trace file. The verdict comes first because test reports often show only one line.
 ///
 /// @param modelName the model's command-line name, including its variant
 record FailureMessage(String modelName, Loaded loadedModel, Report report) {
-
-    private static final Path TRACE_FOLDER = Path.of("target", "ironwright");
-
-    /// The number of traces written under each name. Two tests may violate the same claim
-    /// with different bounds.
-    private static final Map<String, Integer> TRACE_COUNTS_BY_NAME = new ConcurrentHashMap<>();
 
     String text(ExpectedVerdict expectation) {
         var lines = new ArrayList<String>();
@@ -58,28 +48,11 @@ record FailureMessage(String modelName, Loaded loadedModel, Report report) {
 
     /// Writes the counterexample to a file, and returns the lines that give its location.
     private List<String> saveTrace() {
+        var name = loadedModel.name() + "-" + ExpectedVerdict.formatVerdict(report.verdict());
         return ItfWriter.counterexampleJson(
                         modelName, loadedModel, report.instance(), report.verdict())
-                .map(trace -> {
-                    var file = nextTraceFile();
-                    try {
-                        return new SavedTrace(modelName, trace).write(file);
-                    } catch (IOException e) {
-                        return List.of(
-                                "The trace could not be written to %s: %s"
-                                        .formatted(file, e.getMessage()));
-                    }
-                })
+                .map(trace -> new SavedTrace(modelName, trace).save(name.replace(':', '-')))
                 .orElse(List.of());
-    }
-
-    private Path nextTraceFile() {
-        var name =
-                (loadedModel.name() + "-" + ExpectedVerdict.formatVerdict(report.verdict()))
-                        .replace(':', '-');
-        int traceNumber = TRACE_COUNTS_BY_NAME.merge(name, 1, Integer::sum);
-        return TRACE_FOLDER.resolve(
-                name + (traceNumber == 1 ? "" : "-" + traceNumber) + ".itf.json");
     }
 
     /// Returns the message for an error that prevents a protocol from being checked.

@@ -17,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// Saves the trace of a failed test, and finds the command that shows it.
@@ -27,6 +29,24 @@ import java.util.stream.Stream;
 ///
 /// @param modelName the model's command-line name, including its variant
 record SavedTrace(String modelName, JsonObject trace) {
+
+    private static final Path TRACE_FOLDER = Path.of("target", "ironwright");
+
+    /// The number of traces written under each name. Two tests may violate the same claim
+    /// with different bounds.
+    private static final Map<String, Integer> TRACE_COUNTS_BY_NAME = new ConcurrentHashMap<>();
+
+    /// Writes the trace to a new file with this name, and returns the lines that locate it.
+    List<String> save(String name) {
+        int number = TRACE_COUNTS_BY_NAME.merge(name, 1, Integer::sum);
+        var file = TRACE_FOLDER.resolve(name + (number == 1 ? "" : "-" + number) + ".itf.json");
+        try {
+            return write(file);
+        } catch (IOException e) {
+            return List.of(
+                    "The trace could not be written to %s: %s".formatted(file, e.getMessage()));
+        }
+    }
 
     /// Writes the trace, and returns the lines for the failure message. The command has absolute
     /// paths, because a build may run in another folder than its tests.

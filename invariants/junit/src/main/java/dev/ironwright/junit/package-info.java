@@ -1,4 +1,5 @@
 /// Runs model checks as JUnit tests, through [ProtocolCheck] or the [CheckProtocol] annotation.
+/// [ImplementationCheck] tests existing code against a model.
 @NullMarked
 package dev.ironwright.junit;
 

@@ -93,6 +93,25 @@ public final class ItfReplay {
         return new ReplayResult.Accepted(trace);
     }
 
+    /// Returns whether a state of the model equals a stored one.
+    public boolean isRecordedState(GlobalState state, StateSnapshot recordedState) {
+        return serialized(state).equals(recordedState);
+    }
+
+    /// Returns whether a step delivers the recorded packet, or is the recorded action or fault.
+    /// Its outcome matters only if the trace does not record the event.
+    public boolean hasRecordedInput(Trace.Transition step, TraceTree.TraceStep recordedStep) {
+        var event = serialized(step.step());
+        return switch (recordedStep.event()) {
+            case TraceEvent.UnrecordedStep() -> matchesRecordedStep(step, recordedStep);
+            case TraceEvent.ActionStep(var _, var _, var _, var recordedPacket, var _) ->
+                    event instanceof TraceEvent.ActionStep(var _, var _, var _, var packet, var _)
+                            && packet.equals(recordedPacket)
+                            && (packet.isPresent() || isSameAction(event, recordedStep.event()));
+            default -> event.equals(recordedStep.event());
+        };
+    }
+
     private Optional<Trace> matchingInitialState(StateSnapshot recordedState) {
         return stepper.initialStates().stream()
                 .map(state -> new Trace(state, List.of()))

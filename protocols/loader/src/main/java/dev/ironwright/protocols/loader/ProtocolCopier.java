@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.loader.internal.instrument.ObjectCopier;
 
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;

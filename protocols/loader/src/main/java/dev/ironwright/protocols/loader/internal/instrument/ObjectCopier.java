@@ -1,4 +1,4 @@
-package dev.ironwright.protocols.loader;
+package dev.ironwright.protocols.loader.internal.instrument;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -35,16 +35,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Copies objects from a test's classes to the instrumented classes of the same names. An object
+/// Copies objects between a test's classes and instrumented ones of the same names. An object
 /// that involves none of those classes is shared instead.
 @SuppressWarnings("ReferenceEquality")
-final class ObjectCopier {
+public final class ObjectCopier {
 
     private final ClassLoader sourceLoader;
     private final ClassLoader targetLoader;
     private final IdentityHashMap<Object, Object> copiesByOriginal = new IdentityHashMap<>();
 
-    ObjectCopier(ClassLoader sourceLoader, ClassLoader targetLoader) {
+    public ObjectCopier(ClassLoader sourceLoader, ClassLoader targetLoader) {
         this.sourceLoader = sourceLoader;
         this.targetLoader = targetLoader;
     }
@@ -53,7 +53,7 @@ final class ObjectCopier {
         return value == null ? null : copyNonNull(value);
     }
 
-    Object copyNonNull(Object value) throws ReflectiveOperationException {
+    public Object copyNonNull(Object value) throws ReflectiveOperationException {
         var existingCopy = copiesByOriginal.putIfAbsent(value, value);
         if (existingCopy != null) {
             return existingCopy;
@@ -86,7 +86,7 @@ final class ObjectCopier {
     }
 
     /// The instance fields of a class and its superclasses.
-    static List<Field> instanceFields(Class<?> type) {
+    public static List<Field> instanceFields(Class<?> type) {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                 .flatMap(hierarchyClass -> Arrays.stream(hierarchyClass.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
@@ -94,7 +94,7 @@ final class ObjectCopier {
     }
 
     /// Copies one field; the objects are null for a static field.
-    void copyField(Field field, @Nullable Object source, @Nullable Object target)
+    public void copyField(Field field, @Nullable Object source, @Nullable Object target)
             throws ReflectiveOperationException {
         var targetField =
                 inTargetLoader(field.getDeclaringClass()).getDeclaredField(field.getName());
