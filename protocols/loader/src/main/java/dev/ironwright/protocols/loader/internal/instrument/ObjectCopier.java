@@ -2,7 +2,10 @@ package dev.ironwright.protocols.loader.internal.instrument;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.reflect.TypeToken;
 
 import org.jspecify.annotations.Nullable;
@@ -206,6 +209,10 @@ public final class ObjectCopier {
         List copiedElements = copyAll(values);
         return switch (values) {
             case ImmutableList<?> _ -> ImmutableList.copyOf(copiedElements);
+            case ImmutableMultiset<?> _ -> ImmutableMultiset.copyOf(copiedElements);
+            case ImmutableSortedSet<?> sortedSet ->
+                    ImmutableSortedSet.copyOf(
+                            (Comparator) copyNonNull(sortedSet.comparator()), copiedElements);
             case ImmutableSet<?> _ -> ImmutableSet.copyOf(copiedElements);
             case EnumSet<?> _ -> EnumSet.copyOf(copiedElements);
             case SortedSet<?> sortedSet -> {
@@ -231,6 +238,8 @@ public final class ObjectCopier {
             copiedMap.put(copyNullable(entry.getKey()), copyNullable(entry.getValue()));
         }
         return switch (map) {
+            case ImmutableSortedMap<?, ?> _ ->
+                    ImmutableSortedMap.copyOfSorted((SortedMap) copiedMap);
             case ImmutableMap<?, ?> _ -> ImmutableMap.copyOf(copiedMap);
             case EnumMap<?, ?> _ -> new EnumMap(copiedMap);
             default -> copiedMap;
