@@ -324,8 +324,16 @@ final class ModelTraits {
                 .filter(it -> !Set.of("equals", "hashCode", "compareTo").contains(it.getName()))
                 .filter(it ->
                         isTermType(it.getReturnType()) && it.getReturnType() != declaringClass)
+                .filter(it -> !updatesSet(it))
                 .filter(it -> formatter.canCall(it) && it.trySetAccessible())
                 .sorted(Comparator.comparing(Method::toString));
+    }
+
+    /// Returns whether a method is like `plus(set, element)`, which describes a step, not a state.
+    private static boolean updatesSet(Method method) {
+        return method.getReturnType() == Set.class
+                && List.of(method.getGenericParameterTypes())
+                        .contains(method.getGenericReturnType());
     }
 
     private boolean isTermType(Class<?> type) {
