@@ -75,7 +75,7 @@ record ExistentialPrinter(Existential existential) {
                 .map(it -> it.textTemplate().commentText())
                 .map(quorum ->
                         isAboutPackets()
-                                ? quorum + " of the hosts have " + witness + " in flight"
+                                ? quorum + " of the hosts have sent " + witness
                                 : quorum + " of the hosts are " + witness)
                 .orElse("there is " + witness + (isAboutPackets() ? " in the network" : ""));
     }
