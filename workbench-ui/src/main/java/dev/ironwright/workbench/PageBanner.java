@@ -113,7 +113,7 @@ final class PageBanner {
                             headline + afterStepsSuffix(stepCount),
                             "",
                             displayedTrace.violationDetail());
-            case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR, CLOSEST_TO_GOAL ->
+            case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR, DIVERGED, CLOSEST_TO_GOAL ->
                     new Banner(
                             Severity.BAD,
                             headline + afterStepsSuffix(stepCount),

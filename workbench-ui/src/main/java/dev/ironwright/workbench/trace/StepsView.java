@@ -135,7 +135,12 @@ final class StepsView extends ListView<StepRow> {
             return switch (ending) {
                 case REACHED -> Optional.of("step-reached");
                 case CLOSEST_TO_GOAL -> Optional.empty();
-                case VIOLATED, NOT_INDUCTIVE, LIVENESS_VIOLATED, DEADLOCKED, MODEL_ERROR ->
+                case VIOLATED,
+                        NOT_INDUCTIVE,
+                        LIVENESS_VIOLATED,
+                        DEADLOCKED,
+                        MODEL_ERROR,
+                        DIVERGED ->
                         Optional.of("step-failing");
             };
         }
@@ -239,7 +244,7 @@ final class StepsView extends ListView<StepRow> {
             var icon =
                     switch (ending) {
                         case LIVENESS_VIOLATED -> Icons.of(Feather.REPEAT, "icon-bad");
-                        case VIOLATED, NOT_INDUCTIVE, MODEL_ERROR ->
+                        case VIOLATED, NOT_INDUCTIVE, MODEL_ERROR, DIVERGED ->
                                 Icons.of(Feather.X_CIRCLE, "icon-bad");
                         case DEADLOCKED -> Icons.of(Feather.SLASH, "icon-bad");
                         case REACHED -> Icons.of(Feather.FLAG, "icon-good");

@@ -67,6 +67,19 @@ class TraceFilesWindowTest {
             window.press(KeyCode.ENTER);
             window.until("both", () -> window.shows("#divergence"));
             assertEquals("Identical steps", window.text("#divergence"));
+
+            var diverged =
+                    Files.writeString(
+                            folder.resolve("diverged.itf.json"),
+                            Files.readString(stored).replace("\"violated\"", "\"divergence\""));
+            Fx.run(() -> DroppedFile.on(window.node(".toolbar"), diverged.toFile()));
+            window.await(
+                    window.model().trace().displayedTraceProperty(),
+                    shown ->
+                            shown.isPresent()
+                                    && shown.get().title().startsWith("divergence")
+                                    && shown.get().endsInFailure());
+            window.screenshot("55-trace-diverged");
         }
     }
 }

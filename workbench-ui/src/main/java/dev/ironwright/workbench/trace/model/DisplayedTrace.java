@@ -83,6 +83,8 @@ public record DisplayedTrace(
         LIVENESS_VIOLATED("liveness"),
         DEADLOCKED("deadlock"),
         MODEL_ERROR("error"),
+        /// An execution at whose end an implementation differed from the model.
+        DIVERGED("divergence"),
         REACHED("reached"),
         /// The closest approach to an unreachable goal.
         CLOSEST_TO_GOAL("unreached");
@@ -114,7 +116,7 @@ public record DisplayedTrace(
         return switch (outcome) {
             case REACHED, CLOSEST_TO_GOAL -> false;
             case LIVENESS_VIOLATED -> loopStartIndex.orElse(lastStateIndex) == lastStateIndex;
-            case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR -> true;
+            case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, DIVERGED, MODEL_ERROR -> true;
         };
     }
 
