@@ -34,7 +34,8 @@ class NewTest {
     @CsvSource({
         "my-lock,      messages, MyLock",
         "Zähler Nr. 2, shared,   ZahlerNr2",
-        "message,      paxos,    MyMessage"
+        "message,      paxos,    MyMessage",
+        "disk,         driver,   MyDisk"
     })
     void aNewProjectPassesItsTests(String name, String template, String type) throws Exception {
         var project = folder.resolve(name);
@@ -64,7 +65,7 @@ class NewTest {
                 () -> summary.getSummary().getFailures().toString());
     }
 
-    private static void compile(Path classes, Path... sources) throws IOException {
+    static void compile(Path classes, Path... sources) throws IOException {
         var compiler = ToolProvider.getSystemJavaCompiler();
         try (var files = compiler.getStandardFileManager(null, null, null)) {
             var options = List.of("-d", Files.createDirectories(classes).toString(), "-proc:none");

@@ -36,7 +36,8 @@ final class NewCommand implements Command {
                                         Template.labels(),
                                         "messages: hosts that send each other messages;",
                                         "shared: threads that share variables;",
-                                        "paxos: agreement by a majority")),
+                                        "paxos: agreement by a majority;",
+                                        "driver: handwritten servers, tested against a model")),
                         List.of("new my-protocol", "new my-counter --template shared"))
                 .addPositional(
                         OptionSpecs.positionalParameter(

@@ -41,6 +41,7 @@ public final class HtmlManual {
                     "conform",
                     "spark",
                     "build",
+                    "existing-code",
                     "upgrading",
                     "reference",
                     "limits",

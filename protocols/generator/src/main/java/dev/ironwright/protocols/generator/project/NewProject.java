@@ -47,7 +47,15 @@ public final class NewProject {
         var protocolSource =
                 readTemplateFile(template.label() + "/" + template.className() + ".java");
         var testSource = readTemplateFile("TicketTest.java");
-        protocolClassName = avoidNameClash(name.className(), protocolSource + testSource);
+        var implementation = new LinkedHashMap<String, String>();
+        for (var path : template.implementationPaths()) {
+            implementation.put(
+                    path, readTemplateFile(template.label() + "/" + Path.of(path).getFileName()));
+        }
+        protocolClassName =
+                avoidNameClash(
+                        name.className(),
+                        protocolSource + testSource + String.join("", implementation.values()));
         var variantSuffix = "." + template.seededBugName() + ".variant";
         var variantText =
                 readTemplateFile(template.label() + "/" + template.className() + variantSuffix);
@@ -65,6 +73,11 @@ public final class NewProject {
                 testSource
                         .replace("Ticket", protocolClassName)
                         .replace(Template.MESSAGES.seededBugName(), template.seededBugName()));
+        implementation.forEach((path, text) -> textsByPath.put(path, renameProtocol(text)));
+        if (!implementation.isEmpty()) {
+            textsByPath.merge(
+                    "README.md", readTemplateFile(template.label() + "/README.md"), String::concat);
+        }
     }
 
     /// The path of the protocol in the project.

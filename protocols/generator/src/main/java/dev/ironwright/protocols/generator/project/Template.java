@@ -11,7 +11,9 @@ public enum Template {
     /// Threads that share variables.
     SHARED("Tally", "lost-update"),
     /// Agreement by a majority.
-    PAXOS("Paxos", "forgets-vote");
+    PAXOS("Paxos", "forgets-vote"),
+    /// A replicated log, with a handwritten implementation and a driver that tests it.
+    DRIVER("Replication", "commits-early");
 
     private final String className;
     private final String seededBugName;
@@ -29,6 +31,22 @@ public enum Template {
 
     String seededBugName() {
         return seededBugName;
+    }
+
+    /// The project paths of the implementation and its test, if the template has them.
+    List<String> implementationPaths() {
+        return switch (this) {
+            case MESSAGES, SHARED, PAXOS -> List.of();
+            case DRIVER ->
+                    List.of(
+                            "src/main/java/server/PrimaryServer.java",
+                            "src/main/java/server/BackupServer.java",
+                            "src/main/java/server/Append.java",
+                            "src/main/java/server/Ack.java",
+                            "src/main/java/server/Disk.java",
+                            "src/test/java/protocol/ServerDriver.java",
+                            "src/test/java/protocol/ServerDriverTest.java");
+        };
     }
 
     /// The name on the command line.
