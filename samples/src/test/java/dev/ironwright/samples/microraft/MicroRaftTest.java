@@ -39,6 +39,14 @@ class MicroRaftTest {
 
     @Tag("integration")
     @Test
+    void microRaftFollowsTheModelInTheFirstTerm() {
+        var coverage = check(new Bounds(2, 2, 1, 1, ALL), MemoryStore::new).run();
+        assertTrue(coverage.exhaustive());
+        assertEquals(coverage.transitions(), coverage.covered());
+    }
+
+    @Tag("long")
+    @Test
     void microRaftFollowsTheModelWithTheDeviations() {
         var coverage =
                 check(new Bounds(2, 2, 2, 1, ALL), MemoryStore::new)
