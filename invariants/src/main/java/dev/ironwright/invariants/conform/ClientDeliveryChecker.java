@@ -33,15 +33,17 @@ final class ClientDeliveryChecker {
         this.maxRetainedRequests = maxRetainedRequests;
     }
 
+    /// Returns the problem, if the network does not permit this delivery.
+    ///
     /// @param deliveryNumber the number that the client's runtime gave to the packet, or 0
-    void checkDelivery(Packet<?> packet, long deliveryNumber) throws StepMismatchException {
+    Optional<String> checkDelivery(Packet<?> packet, long deliveryNumber) {
         boolean hasSequenceNumber =
                 modelSetup
                         .clients()
                         .filter(it -> it.request().isInstance(packet.message()))
                         .isPresent();
         if (modelSetup.toleratesDuplicates() || (!hasSequenceNumber && deliveryNumber == 0)) {
-            return;
+            return Optional.empty();
         }
         var request =
                 new Request(
@@ -50,13 +52,13 @@ final class ClientDeliveryChecker {
                                 ? sequenceNumber((Record) packet.message())
                                 : deliveryNumber);
         if (sendCountAtDelivery.put(request, sendCount) != null) {
-            throw deliveryMismatch(
+            return deliveryMismatch(
                     request, "twice, but the model's network never duplicates packets");
         }
         long highestSequenceNumber =
                 highestSequenceByClient.merge(request.client, request.sequenceNumber, Math::max);
         if (modelSetup.network().ordered() && highestSequenceNumber > request.sequenceNumber) {
-            throw deliveryMismatch(
+            return deliveryMismatch(
                     request,
                     "after request "
                             + highestSequenceNumber
@@ -66,6 +68,7 @@ final class ClientDeliveryChecker {
             var oldestRequest = sendCountAtDelivery.sequencedKeySet().removeFirst();
             highestSequenceByClient.remove(oldestRequest.client, oldestRequest.sequenceNumber);
         }
+        return Optional.empty();
     }
 
     /// Records that the server sent a packet, so all of its steps so far are durable.
@@ -93,10 +96,9 @@ final class ClientDeliveryChecker {
                 "a client request has no numeric component to use as its sequence number");
     }
 
-    private static StepMismatchException deliveryMismatch(Request request, String problem) {
-        return new StepMismatchException(
+    private static Optional<String> deliveryMismatch(Request request, String problem) {
+        return Optional.of(
                 "request %d of %s was received %s"
-                        .formatted(request.sequenceNumber, request.client, problem),
-                Optional.empty());
+                        .formatted(request.sequenceNumber, request.client, problem));
     }
 }

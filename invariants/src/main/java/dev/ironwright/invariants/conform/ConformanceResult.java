@@ -2,7 +2,11 @@ package dev.ironwright.invariants.conform;
 
 import dev.ironwright.invariants.StateClaims.Violation;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /// The result of checking the step logs of a running system against its model.
 public sealed interface ConformanceResult {
@@ -11,14 +15,56 @@ public sealed interface ConformanceResult {
     ///
     /// @param acceptedStepCount the number of logged steps that the model accepted
     /// @param checkedStateCount the number of states in which invariants were checked
-    /// @param timedOutClaimNames the claims that timed out and were skipped from then on
+    /// @param notCompared everything that at least one line left undetermined
+    /// @param skippedClaims the reason for each claim that was never or no longer checked
+    /// @param sampledClaims the claims that were checked on only some steps
     record CheckCoverage(
             int hostCount,
             long acceptedStepCount,
+            int claimCount,
             long checkedStateCount,
-            List<String> timedOutClaimNames) {}
+            List<String> notCompared,
+            Map<String, String> skippedClaims,
+            List<String> sampledClaims) {
+
+        /// Returns the claims that timed out and were skipped from then on.
+        public List<String> timedOutClaimNames() {
+            return skippedClaims.keySet().stream()
+                    .filter(it -> ClaimSampler.TOO_SLOW.equals(skippedClaims.get(it)))
+                    .toList();
+        }
+
+        /// Describes the gaps in the check, one sentence for each kind.
+        public List<String> caveats() {
+            var sentences = new ArrayList<String>();
+            if (!notCompared.isEmpty()) {
+                sentences.add("Not compared: " + String.join("; ", notCompared) + ".");
+            }
+            var namesByReason = new TreeMap<String, String>();
+            skippedClaims.forEach(
+                    (name, reason) -> namesByReason.merge(reason, name, (a, b) -> a + ", " + b));
+            namesByReason.forEach((reason, names) ->
+                    sentences.add("Claims skipped (%s): %s.".formatted(reason, names)));
+            if (!sampledClaims.isEmpty()) {
+                sentences.add(
+                        "Claims checked on only some steps (conform --no-sampling checks all): "
+                                + String.join(", ", sampledClaims)
+                                + ".");
+            }
+            return sentences;
+        }
+    }
 
     CheckCoverage coverage();
+
+    /// Returns the line at which the longest fitting prefix ends, if the logs do not fit.
+    default Optional<StepMismatch> mismatch() {
+        return switch (this) {
+            case StepMismatch it -> Optional.of(it);
+            case Inconclusive it -> Optional.of(it.longestPrefix());
+            case Conforms _, ClaimViolated _ -> Optional.empty();
+        };
+    }
 
     /// The model allows every logged step, and no sampled state violates a claim.
     record Conforms(CheckCoverage coverage) implements ConformanceResult {}
@@ -26,10 +72,33 @@ public sealed interface ConformanceResult {
     /// A host logged a step that the model does not allow.
     ///
     /// @param logLocation the file and line
-    /// @param recentSteps the preceding steps, followed by the rejected step if it could be decoded
+    /// @param candidates the candidates for the next step, each with the reason why it fails
+    /// @param recentSteps the longest fitting prefix, then the rejected step if it is known
     record StepMismatch(
-            CheckCoverage coverage, String logLocation, String problem, RecentSteps recentSteps)
-            implements ConformanceResult {}
+            CheckCoverage coverage,
+            String logLocation,
+            String problem,
+            List<String> candidates,
+            RecentSteps recentSteps)
+            implements ConformanceResult {
+
+        /// Returns the candidates, unless the problem already describes the only one.
+        public List<String> details() {
+            return candidates.size() == 1 && candidates.getFirst().endsWith(problem)
+                    ? List.of()
+                    : candidates;
+        }
+    }
+
+    /// No fitting execution was found, but the search was incomplete.
+    ///
+    /// @param longestPrefix the mismatch after the longest prefix that was found to fit
+    record Inconclusive(String reason, StepMismatch longestPrefix) implements ConformanceResult {
+        @Override
+        public CheckCoverage coverage() {
+            return longestPrefix.coverage();
+        }
+    }
 
     /// The model allows the logged steps, but they lead to a state that violates a claim.
     record ClaimViolated(

@@ -5,34 +5,156 @@ import dev.ironwright.protocols.Packet;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
+import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
-/// One host's step log and the progress of its replay.
+/// One host's step log and the progress of its replay, which backtracking reverts.
 final class HostLog {
+
+    /// Lines are linked forwards, so those that no choice can return to are garbage.
+    private static final class Line {
+        final LogEntry entry;
+        @Nullable Line next;
+
+        Line(LogEntry entry) {
+            this.entry = entry;
+        }
+    }
+
+    /// A step since the host's last send, which a killed server may not have made durable.
+    static final class VolatileStep {
+        final Object stateBefore;
+        final Optional<Packet<?>> received;
+        final @Nullable VolatileStep previous;
+
+        VolatileStep(
+                Object stateBefore, Optional<Packet<?>> received, @Nullable VolatileStep previous) {
+            this.stateBefore = stateBefore;
+            this.received = received;
+            this.previous = previous;
+        }
+    }
 
     final int hostIndex;
     final HostId hostId;
-    final StepLogFile logFile;
-    final List<Packet<?>> inbox = new ArrayList<>();
+    final boolean isGenerated;
+    final LogEntry header;
+    final Set<Packet<?>> inbox = new LinkedHashSet<>();
 
-    /// The states in which the host may restart after a crash: those since its last send.
-    final List<Object> restartStates = new ArrayList<>();
+    /// The candidates for the pending line that have already failed: its sleep set.
+    Set<Candidate> excluded = Set.of();
 
-    /// The packet that the current log line receives, if any.
-    @Nullable Packet<?> receivedPacket;
+    @Nullable VolatileStep lastVolatileStep;
+    int tick;
+    int crashCount;
 
-    /// @param hostIndex the index of the host in the model
-    HostLog(int hostIndex, HostId hostId, StepLogFile logFile) {
+    /// Whether the log lists the host's inbox, which otherwise has all packets sent to it.
+    boolean logsInbox;
+
+    private final StepLogFile file;
+    private final LogEntryDecoder decoder;
+    private Line lastReplayed;
+
+    HostLog(int hostIndex, StepLogFile file, LogEntryDecoder decoder) {
         this.hostIndex = hostIndex;
-        this.hostId = hostId;
-        this.logFile = logFile;
+        this.file = file;
+        this.decoder = decoder;
+        hostId = file.host();
+        isGenerated = file.isOfGeneratedServer();
+        logsInbox = isGenerated;
+        header = decodeCurrentLine();
+        lastReplayed = new Line(header);
     }
 
-    /// Returns the timestamp of the current log line in milliseconds since the epoch, or 0 if
-    /// there is none.
-    long timestampMillis() {
-        var line = logFile.currentLine();
-        return line != null && line.has("time") ? line.get("time").getAsLong() : 0;
+    private LogEntry decodeCurrentLine() {
+        try {
+            return decoder.decode(
+                    Objects.requireNonNull(file.currentLine()), file.currentLocation());
+        } catch (IllegalArgumentException | ClassCastException e) {
+            throw new UnreadableLogException(file.currentLocation(), e);
+        }
+    }
+
+    /// Reads the next line unless one is pending, and returns whether it read one.
+    boolean readLine() throws IOException {
+        if (hasPendingLine()) {
+            return false;
+        }
+        file.advanceToNextLine();
+        if (file.currentLine() != null) {
+            lastReplayed.next = new Line(decodeCurrentLine());
+        }
+        return hasPendingLine();
+    }
+
+    boolean hasPendingLine() {
+        return lastReplayed.next != null;
+    }
+
+    LogEntry pendingLine() {
+        return Objects.requireNonNull(lastReplayed.next).entry;
+    }
+
+    List<String> truncatedLines() {
+        return file.truncatedLines();
+    }
+
+    void exclude(Set<Candidate> candidates, UndoLog undoLog) {
+        var oldExcluded = excluded;
+        undoLog.add(() -> excluded = oldExcluded);
+        excluded = candidates;
+    }
+
+    /// Moves past the pending line, which the candidate explains.
+    void advance(Candidate candidate, Object stateBefore, UndoLog undoLog) {
+        saveProgress(undoLog);
+        exclude(Set.of(), undoLog);
+        lastReplayed = Objects.requireNonNull(lastReplayed.next);
+        switch (candidate) {
+            case Candidate.Take take -> {
+                tick = take.tick();
+                lastVolatileStep =
+                        isGenerated && take.step().sent().isEmpty()
+                                ? new VolatileStep(
+                                        stateBefore, take.step().received(), lastVolatileStep)
+                                : null;
+            }
+            case Candidate.Keep _ -> logsInbox = true;
+            case Candidate.Restart restart -> {
+                crashCount += restart.isCrash() ? 1 : 0;
+                tick = isGenerated ? 0 : tick;
+                lastVolatileStep = null;
+            }
+        }
+    }
+
+    private void saveProgress(UndoLog undoLog) {
+        var oldLine = lastReplayed;
+        var oldStep = lastVolatileStep;
+        int oldTick = tick;
+        int oldCrashCount = crashCount;
+        boolean oldLogsInbox = logsInbox;
+        undoLog.add(() -> {
+            lastReplayed = oldLine;
+            lastVolatileStep = oldStep;
+            tick = oldTick;
+            crashCount = oldCrashCount;
+            logsInbox = oldLogsInbox;
+        });
+    }
+
+    /// Returns a value that is equal only for the same progress.
+    Object snapshot() {
+        return List.of(
+                lastReplayed.entry.location(),
+                excluded,
+                Optional.ofNullable(lastVolatileStep),
+                tick,
+                crashCount,
+                logsInbox ? List.copyOf(inbox) : List.of());
     }
 }

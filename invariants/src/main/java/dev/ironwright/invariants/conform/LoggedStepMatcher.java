@@ -1,343 +1,378 @@
 package dev.ironwright.invariants.conform;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.reflect.TypeToken;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.google.common.collect.Sets;
 
 import dev.ironwright.explorer.Step;
-import dev.ironwright.invariants.conform.StepMismatchException.LoggedStep;
+import dev.ironwright.invariants.conform.ReplayedNetwork.Delivery;
+import dev.ironwright.invariants.conform.ReplayedNetwork.Origin;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostId;
-import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Inbox;
-import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
-import dev.ironwright.protocols.PairAction;
-import dev.ironwright.protocols.ReadHosts;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Receive;
-import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Iterator;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/// Decodes a log entry, runs the same action in the model, and compares the resulting state and
-/// packets.
+/// Finds the events of the model that fit a host's pending log line in the current state, and
+/// explains why the others do not.
 final class LoggedStepMatcher {
 
-    private final Instance modelInstance;
-    private final LoggedValueDecoder valueDecoder = new LoggedValueDecoder();
-    private final Map<String, Action<?>> actionCache = new HashMap<>();
+    private static final int MAX_REASONS = 20;
 
-    /// The fields that each host logs. Fields that only claims read are absent from generated
-    /// code.
-    private final Map<HostId, Set<String>> loggedFieldsByHost = new HashMap<>();
+    final HostLog log;
 
-    LoggedStepMatcher(Instance modelInstance) {
-        this.modelInstance = modelInstance;
+    private final Instance instance;
+    private final Map<HostId, HostLog> logs;
+    private final ReplayedNetwork network;
+    private final LogEntry line;
+    private final Object hostState;
+    private final Set<Candidate> candidates = new LinkedHashSet<>();
+    private final List<Rejection> rejections = new ArrayList<>();
+    private Optional<Candidate.Take> rejectedStep = Optional.empty();
+    private int rejectionCount;
+    private boolean dependsOnOtherHosts;
+    private boolean needsUnloggedPacket;
+
+    private record Rejection(Supplier<String> candidate, String reason) {}
+
+    /// @param assumesSend whether a packet that is not in flight counts as evicted
+    LoggedStepMatcher(
+            Instance instance,
+            Map<HostId, HostLog> logs,
+            ReplayedSystemState state,
+            HostLog log,
+            boolean assumesSend) {
+        this.instance = instance;
+        this.logs = logs;
+        this.log = log;
+        network = state.network();
+        line = log.pendingLine();
+        hostState = state.hostState(log.hostIndex);
+        try {
+            switch (line.kind()) {
+                case START -> matchRestart();
+                case KEPT ->
+                        deliveries(assumesSend)
+                                .forEach(it -> candidates.add(new Candidate.Keep(it)));
+                case STEP -> matchStep(assumesSend);
+            }
+        } catch (IllegalArgumentException e) {
+            throw new UnreadableLogException(line.location(), e);
+        }
     }
 
-    /// Returns whether a state matches the one that a start or restart line records.
-    boolean matchesLoggedState(HostId host, Object hostState, JsonObject logLine) {
-        var stateJson = logLine.getAsJsonObject("state");
-        loggedFieldsByHost.put(host, stateJson.keySet());
-        var loggedState = withLoggedFields(hostState, stateJson);
-        return hostState.equals(loggedState)
-                || firstDifferingField(host, hostState, loggedState).isEmpty();
+    /// Returns the fitting events that the search has not excluded.
+    List<Candidate> candidates() {
+        return log.excluded.isEmpty()
+                ? List.copyOf(candidates)
+                : List.copyOf(Sets.difference(candidates, log.excluded));
     }
 
-    /// Decodes the packet that a line records as received.
-    Packet<?> decodeReceivedPacket(HostId hostId, JsonObject packetJson) {
-        var messageJson = packetJson.getAsJsonObject("message");
-        var messageTypeName = messageJson.get("#").getAsString();
-        var messageClass =
-                modelInstance.model().actions().stream()
-                        .flatMap(action -> action.message().stream())
-                        .flatMap(type ->
-                                LoggedValueDecoder.recordNamed(type, messageTypeName).stream())
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new IllegalArgumentException(
-                                        "no action of the model receives the message type "
-                                                + messageTypeName));
-        var senderId = LoggedValueDecoder.parseHostId(packetJson.get("host").getAsString());
-        return new Packet<>(
-                senderId,
-                hostId,
-                (Message) valueDecoder.decode(messageJson, TypeToken.of(messageClass)));
+    boolean fits() {
+        return !candidates.isEmpty();
     }
 
-    /// Returns the step of the model that matches a log line.
-    ///
-    /// @param inbox all packets that were ever sent to the host
-    /// @throws StepMismatchException if the model has no matching step
-    LoggedStep matchStep(
-            int hostIndex,
-            Object hostState,
-            JsonObject logLine,
-            Optional<Packet<?>> receivedPacket,
-            List<Packet<?>> inbox)
-            throws StepMismatchException {
-        var hostId = modelInstance.hosts().get(hostIndex);
-        var action = decodeAction(logLine);
-        var outcome = runAction(action, hostIndex, hostState, receivedPacket, inbox);
-        var loggedState = withLoggedFields(hostState, logLine.getAsJsonObject("changed"));
-        var possibleOutcomes =
+    /// Returns whether steps of other hosts could add candidates.
+    boolean dependsOnOtherHosts() {
+        return dependsOnOtherHosts;
+    }
+
+    /// Returns whether an unknown packet from a host without a log might fit too.
+    boolean needsUnloggedPacket() {
+        return needsUnloggedPacket;
+    }
+
+    int evaluationCount() {
+        return candidates.size() + rejectionCount;
+    }
+
+    /// Returns the step as the host logged it, if the line identifies one.
+    Optional<Candidate.Take> rejectedStep() {
+        return rejectedStep.map(it ->
+                new Candidate.Take(
+                        it.step(), it.delivery(), line.fields().appliedTo(hostState), it.tick()));
+    }
+
+    String problem() {
+        if (line.kind() == LogEntry.Kind.START) {
+            return "the host restarted in a different state; its state before the restart was "
+                    + hostState;
+        }
+        return (rejectionCount == 1
+                        ? rejections.getFirst().reason
+                        : "no step of the model fits this line")
+                + (line.omitsParameters() ? " (omitted parameters range over the bounds)" : "");
+    }
+
+    /// Returns each rejected candidate with its reason.
+    List<String> reasons() {
+        var reasons = new ArrayList<String>();
+        rejections.forEach(it -> reasons.add(it.candidate.get() + ": " + it.reason));
+        if (rejectionCount > rejections.size()) {
+            reasons.add("and " + (rejectionCount - rejections.size()) + " more");
+        }
+        return reasons;
+    }
+
+    private void reject(String reason) {
+        reject(() -> line.actionType().map(ActionType::name).orElse("kept"), reason);
+    }
+
+    private void reject(Supplier<String> candidate, String reason) {
+        if (rejectionCount++ < MAX_REASONS) {
+            rejections.add(new Rejection(candidate, reason));
+        }
+    }
+
+    private void matchRestart() {
+        tryRestart("a restart without loss", hostState, false, List.of());
+        var unreceived = new ArrayList<Packet<?>>();
+        for (var step = log.lastVolatileStep; step != null; step = step.previous) {
+            step.received
+                    .filter(it ->
+                            instance.setup().network().consumes() && logs.containsKey(it.source()))
+                    .ifPresent(unreceived::add);
+            tryRestart("a restart without the last steps", step.stateBefore, false, unreceived);
+        }
+        instance.setup().faults().crashes().stream()
+                .filter(it -> it.state().isInstance(hostState))
+                .forEach(this::matchCrash);
+    }
+
+    private <H> void matchCrash(Faults.Crashes<H> crashes) {
+        int crashCount =
+                logs.values().stream()
+                        .filter(it -> it.hostId.role().equals(log.hostId.role()))
+                        .mapToInt(it -> it.crashCount)
+                        .sum();
+        if (crashCount >= crashes.most()) {
+            reject(
+                    () -> "a crash",
+                    "the model's crash budget of " + crashes.most() + " is used up");
+            return;
+        }
+        for (var survivor : crashes.outcomes(crashes.state().cast(hostState))) {
+            if (!survivor.equals(hostState)) {
+                tryRestart("a crash", survivor, true, List.of());
+            }
+        }
+    }
+
+    private void tryRestart(
+            String name, Object state, boolean isCrash, List<Packet<?>> unreceived) {
+        line.fields()
+                .difference(state, state)
+                .ifPresentOrElse(
+                        difference -> reject(() -> name, difference),
+                        () ->
+                                candidates.add(
+                                        new Candidate.Restart(
+                                                log.hostIndex,
+                                                state,
+                                                isCrash,
+                                                List.copyOf(unreceived))));
+    }
+
+    private void matchStep(boolean assumesSend) {
+        var type = line.actionType().orElseThrow();
+        if (!type.state().isInstance(hostState)) {
+            reject("%s is not an action of %s".formatted(type.name(), log.hostId));
+        } else if (line.hasAction(Receive.class)) {
+            for (var delivery : deliveries(assumesSend)) {
+                line.actions().forEach(action -> tryAction(action, Optional.of(delivery)));
+            }
+        } else if (line.received().isPresent()) {
+            reject(type.name() + " receives no packet in the model");
+        } else {
+            dependsOnOtherHosts = line.hasAction(ReadInbox.class) && !log.logsInbox;
+            needsUnloggedPacket = dependsOnOtherHosts && logs.size() < instance.hosts().size();
+            line.actions().forEach(action -> tryAction(action, Optional.empty()));
+        }
+    }
+
+    private boolean hasExpectedType(Packet<?> packet) {
+        return line.actionType()
+                .flatMap(ActionType::message)
+                .map(it -> it.isInstance(packet.message()))
+                .orElse(true);
+    }
+
+    private boolean maySendLater(HostId sender) {
+        var senderLog = logs.get(sender);
+        return senderLog != null
+                && !sender.equals(log.hostId)
+                && senderLog.hasPendingLine()
+                && network.mayDeliverLaterSend(sender, log.hostId);
+    }
+
+    private List<Delivery> deliveries(boolean assumesSend) {
+        var exact = line.received().flatMap(LoggedPacket::exact);
+        if (exact.isPresent()) {
+            return deliveriesOf(exact.get(), assumesSend);
+        }
+        var senders =
+                line.received().flatMap(LoggedPacket::peer).map(List::of).orElse(instance.hosts());
+        dependsOnOtherHosts = senders.stream().anyMatch(this::maySendLater);
+        needsUnloggedPacket = !logs.keySet().containsAll(senders);
+        var deliveries =
+                network.candidatesFor(log.hostId).stream()
+                        .filter(this::hasExpectedType)
+                        .filter(packet ->
+                                line.received()
+                                        .map(it -> it.matches(packet.source(), packet.message()))
+                                        .orElse(true))
+                        .flatMap(packet -> network.deliveriesOf(packet).stream())
+                        .toList();
+        if (deliveries.isEmpty()) {
+            reject("the model's network can deliver no matching packet to " + log.hostId);
+        }
+        return deliveries;
+    }
+
+    private List<Delivery> deliveriesOf(Packet<?> packet, boolean assumesSend) {
+        var sender = packet.source();
+        if (line.deliveryProblem().isPresent() || !hasExpectedType(packet)) {
+            reject(line.deliveryProblem().orElse("the logged action cannot receive " + packet));
+            return List.of();
+        }
+        if (instance.indexOf(sender) < 0
+                && logs.keySet().stream().anyMatch(it -> it.role().equals(sender.role()))) {
+            reject(
+                    "the sender %s is not among the model's hosts %s"
+                            .formatted(sender, instance.hosts()));
+            return List.of();
+        }
+        if (!logs.containsKey(sender) || (assumesSend && !network.contains(packet))) {
+            return List.of(new Delivery(packet, Origin.ASSUMED, 0));
+        }
+        var deliveries = network.deliveriesOf(packet);
+        dependsOnOtherHosts = !network.contains(packet) && maySendLater(sender);
+        if (deliveries.isEmpty()) {
+            reject(network.whyUndeliverable(packet));
+        }
+        return deliveries;
+    }
+
+    private void tryAction(Action<?> action, Optional<Delivery> delivery) {
+        var received = delivery.<Packet<?>>map(Delivery::packet);
+        Supplier<String> name =
+                () -> describe(action) + received.map(it -> " receiving " + it).orElse("");
+        int tick = log.tick;
+        for (var component : Records.components(action.getClass())) {
+            if (component.getType() == Clock.class) {
+                tick = ((Clock) Records.get(component, action)).tick();
+            }
+        }
+        if (tick < log.tick) {
+            reject(name, "the host's clock goes back from %d to %d".formatted(log.tick, tick));
+            return;
+        }
+        Outcome<?> outcome;
+        try {
+            outcome = run(action, received);
+        } catch (RuntimeException | AssertionError e) {
+            reject(name, "the logged action fails in the model: " + e);
+            return;
+        }
+        List<? extends Outcome.Move<?>> moves =
                 switch (outcome) {
-                    case Outcome.Skip<?>(var disabledReason) ->
-                            throw new StepMismatchException(
-                                    "the logged action is disabled in the model: " + disabledReason,
-                                    loggedStep(
-                                            hostId,
-                                            action,
-                                            receivedPacket,
-                                            List.of(),
-                                            loggedState));
+                    case Outcome.Skip<?> _ -> List.of();
                     case Outcome.Stay<?> _ -> List.of(Outcome.to(hostState));
-                    case Outcome.Move<?> possibleOutcome -> List.of(possibleOutcome);
+                    case Outcome.Move<?> move -> List.of(move);
                     case Outcome.OneOf<?>(var alternatives) -> alternatives;
                 };
-        Optional<String> difference =
-                Optional.of("the logged action has no possible outcome in the model");
-        for (var possibleOutcome : possibleOutcomes) {
-            var sentPackets =
-                    possibleOutcome.sent().stream()
-                            .<Packet<?>>map(
-                                    send -> new Packet<>(hostId, send.to(), send.message()));
-            var step = new Step.Taken(hostId, action, receivedPacket, sentPackets.toList());
-            difference =
-                    describeDifference(
-                            step,
-                            logLine.getAsJsonArray("sent"),
-                            possibleOutcome.next(),
-                            loggedState);
-            if (difference.isEmpty()) {
-                return new LoggedStep(step, possibleOutcome.next());
-            }
+        if (moves.isEmpty()) {
+            rejectStep(
+                    new Candidate.Take(
+                            new Step.Taken(log.hostId, action, received, List.of()),
+                            delivery,
+                            hostState,
+                            tick),
+                    name,
+                    outcome instanceof Outcome.Skip<?>(var reason)
+                            ? "the logged action is disabled in the model: " + reason
+                            : "the logged action has no possible outcome in the model");
         }
-        var sentPackets =
-                possibleOutcomes.isEmpty()
-                        ? List.<Outcome.Send>of()
-                        : possibleOutcomes.getLast().sent();
-        var packets =
-                sentPackets.stream()
-                        .<Packet<?>>map(send -> new Packet<>(hostId, send.to(), send.message()));
-        throw new StepMismatchException(
-                difference.orElseThrow(),
-                loggedStep(hostId, action, receivedPacket, packets.toList(), loggedState));
+        for (var move : moves) {
+            var sent =
+                    move.sent().stream()
+                            .<Packet<?>>map(it -> new Packet<>(log.hostId, it.to(), it.message()))
+                            .toList();
+            var take =
+                    new Candidate.Take(
+                            new Step.Taken(log.hostId, action, received, sent),
+                            delivery,
+                            move.next(),
+                            tick);
+            line.fields()
+                    .difference(hostState, move.next())
+                    .or(() -> sendDifference(sent))
+                    .ifPresentOrElse(
+                            reason -> rejectStep(take, name, reason), () -> candidates.add(take));
+        }
     }
 
-    private static Optional<LoggedStep> loggedStep(
-            HostId hostId,
-            Action<?> action,
-            Optional<Packet<?>> receivedPacket,
-            List<Packet<?>> sentPackets,
-            Object nextState) {
-        return Optional.of(
-                new LoggedStep(
-                        new Step.Taken(hostId, action, receivedPacket, sentPackets), nextState));
+    private void rejectStep(Candidate.Take take, Supplier<String> name, String reason) {
+        reject(name, reason);
+        if (!line.omitsParameters()
+                && take.step().received().equals(line.received().flatMap(LoggedPacket::exact))) {
+            rejectedStep = Optional.of(take);
+        }
     }
 
-    private Optional<String> describeDifference(
-            Step.Taken step, JsonArray loggedPackets, Object nextState, Object loggedNextState) {
-        var fieldDifference = firstDifferingField(step.host(), nextState, loggedNextState);
-        if (fieldDifference.isPresent()) {
-            return fieldDifference;
-        }
-        var sentPackets = step.sent();
-        var matchedPackets = new ArrayList<Packet<?>>();
-        for (var packetElement : loggedPackets) {
-            var packetJson = packetElement.getAsJsonObject();
-            var destination = LoggedValueDecoder.parseHostId(packetJson.get("host").getAsString());
-            sentPackets.stream()
-                    .filter(packet -> packet.destination().equals(destination))
-                    .filter(packet ->
-                            matchesJson(packet.message(), packetJson.getAsJsonObject("message")))
-                    .findFirst()
-                    .ifPresent(matchedPackets::add);
-        }
-        boolean sentPacketsMatch =
-                matchedPackets.size() == loggedPackets.size()
-                        && (modelInstance.setup().network().ordered()
-                                ? matchedPackets.equals(sentPackets)
-                                : HashMultiset.create(matchedPackets)
-                                        .equals(HashMultiset.create(sentPackets)));
-        return sentPacketsMatch
-                ? Optional.empty()
-                : Optional.of(
-                        "the model sends %s, but the host sent %s"
-                                .formatted(sentPackets, loggedPackets));
+    private String describe(Action<?> action) {
+        return Records.components(action.getClass()).stream()
+                .filter(it ->
+                        !it.getType().isInstance(instance.bounds())
+                                && !it.getType()
+                                        .isInstance(BoundsType.configured(instance.bounds())))
+                .map(it -> it.getName() + "=" + Records.get(it, action))
+                .collect(Collectors.joining(", ", action.getClass().getSimpleName() + "(", ")"));
     }
 
-    private boolean matchesJson(Message message, JsonObject json) {
-        var type = message.getClass();
-        return type.getSimpleName().equals(json.get("#").getAsString())
-                && message.equals(valueDecoder.decode(json, TypeToken.of(type)));
-    }
-
-    /// Describes the first logged field in which the host's state differs from the model's,
-    /// if any.
-    private Optional<String> firstDifferingField(
-            HostId host, Object nextState, Object loggedState) {
-        if (nextState.equals(loggedState)) {
-            return Optional.empty();
-        }
-        var loggedFieldNames = loggedFieldsByHost.getOrDefault(host, Set.of());
-        if (nextState.getClass() != loggedState.getClass() || !nextState.getClass().isRecord()) {
-            return Optional.of(
-                    "the state is %s in the model, and %s in the host"
-                            .formatted(nextState, loggedState));
-        }
-        for (var component : Records.components(nextState.getClass())) {
-            var modelValue = Records.get(component, nextState);
-            var loggedValue = Records.get(component, loggedState);
-            if (loggedFieldNames.contains(component.getName()) && !modelValue.equals(loggedValue)) {
-                return Optional.of(
-                        "%s is %s in the model, and %s in the host"
-                                .formatted(component.getName(), modelValue, loggedValue));
-            }
-        }
-        return Optional.empty();
-    }
-
-    /// Returns a copy of a state with the logged field values. Other fields keep their
-    /// values.
-    Object withLoggedFields(Object hostState, JsonObject changedFields) {
-        if (changedFields.isEmpty()) {
-            return hostState;
-        }
-        var type = hostState.getClass();
-        var loggedFieldNames = new ArrayList<>(changedFields.keySet());
-        loggedFieldNames.remove("#");
-        if (type.isRecord() && hasComponent(type, loggedFieldNames.getFirst())) {
-            var componentValues = new ArrayList<Object>();
-            for (var component : Records.components(type)) {
-                var json = changedFields.get(component.getName());
-                componentValues.add(
-                        json == null
-                                ? Records.get(component, hostState)
-                                : valueDecoder.decode(json, component));
-            }
-            return Records.construct(type, componentValues.toArray());
-        }
-        return valueDecoder.decode(
-                changedFields.get(loggedFieldNames.getFirst()), TypeToken.of(stateType(hostState)));
-    }
-
-    private Class<?> stateType(Object hostState) {
-        return modelInstance.setup().roles().stream()
-                .<Class<?>>map(role -> role.state())
-                .filter(type -> type.isInstance(hostState))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static boolean hasComponent(Class<?> type, String componentName) {
-        for (var recordComponent : Records.components(type)) {
-            if (recordComponent.getName().equals(componentName)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private Action<?> decodeAction(JsonObject logLine) {
-        var actionName = logLine.get("action").getAsString();
-        var parameters = logLine.getAsJsonArray("parameters");
-        return actionCache.computeIfAbsent(
-                actionName + parameters, _ -> decodeAction(actionName, parameters));
-    }
-
-    private Action<?> decodeAction(String actionName, JsonArray parameters) {
-        var actionType =
-                modelInstance
-                        .model()
-                        .action(actionName)
-                        .orElseThrow(() ->
-                                new IllegalArgumentException(
-                                        "the model has no action named " + actionName));
-        if (actionType.hasSharedComponent()) {
-            throw sharedStateError(actionName);
-        }
-        return constructAction(actionType, parameters.asList().iterator());
-    }
-
-    private Action<?> constructAction(ActionType type, Iterator<JsonElement> parameters) {
-        var componentValues = new ArrayList<Object>();
-        for (var component : Records.components(type.record())) {
-            componentValues.add(
-                    boundsRecordOfType(component.getType())
-                            .orElseGet(() -> valueDecoder.decode(parameters.next(), component)));
-        }
-        return Records.construct(type.record(), componentValues.toArray());
-    }
-
-    /// Returns the model's configuration record of the given type, which is either its bounds
-    /// or its protocol parameters. Returns empty if neither has that type. Actions can take
-    /// these records as arguments, but logs omit them.
-    private Optional<Object> boundsRecordOfType(Class<?> type) {
-        return Stream.of(modelInstance.bounds(), BoundsType.configured(modelInstance.bounds()))
-                .filter(type::isInstance)
-                .filter(_ -> type.isRecord())
-                .<Object>map(boundsRecord -> boundsRecord)
-                .findFirst();
+    private Optional<String> sendDifference(List<Packet<?>> sent) {
+        return line.sent()
+                .filter(logged ->
+                        !LoggedPacket.matchAll(logged, sent, instance.setup().network().ordered()))
+                .map(logged -> "the model sends %s, but the host sent %s".formatted(sent, logged));
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Outcome<?> runAction(
-            Action<?> action,
-            int hostIndex,
-            Object hostState,
-            Optional<Packet<?>> receivedPacket,
-            List<Packet<?>> inbox) {
-        var hostContext = modelInstance.local(hostIndex);
-        return switch (action) {
-            case HostAction typedAction -> typedAction.step(hostState, hostContext);
-            case Receive typedAction ->
-                    typedAction.step(hostState, (Packet) receivedPacket.orElseThrow(), hostContext);
-            case ReadInbox typedAction ->
-                    typedAction.step(
-                            hostState, buildInbox(typedAction, hostIndex, inbox), hostContext);
-            case PairAction _, HostSharedAction _, SharedAction _, ReadHosts _ ->
-                    throw sharedStateError(action.getClass().getSimpleName());
-        };
-    }
-
-    private static IllegalArgumentException sharedStateError(String actionName) {
-        return new IllegalArgumentException(
-                "running hosts communicate only by packets, but shared state is accessed by the"
-                        + " logged action "
-                        + actionName);
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private Inbox<?> buildInbox(ReadInbox action, int hostIndex, List<Packet<?>> inboxPackets) {
-        var messageType =
-                modelInstance
-                        .model()
-                        .action(action.getClass().getSimpleName())
-                        .orElseThrow()
-                        .message();
-        var readablePackets =
-                inboxPackets.stream()
-                        .filter(packet -> messageType.orElseThrow().isInstance(packet.message()))
-                        .filter(packet -> action.reads(Objects.requireNonNull(packet.message())))
-                        .toList();
-        return new Inbox(modelInstance.hosts().get(hostIndex), (List) readablePackets);
+    private Outcome<?> run(Action<?> action, Optional<Packet<?>> received) {
+        var local = instance.local(log.hostIndex);
+        if (action instanceof Receive receive) {
+            return receive.step(hostState, (Packet) received.orElseThrow(), local);
+        }
+        if (action instanceof ReadInbox read) {
+            var packets =
+                    log.logsInbox
+                            ? log.inbox.stream()
+                            : network.packets().stream()
+                                    .filter(it -> it.destination().equals(log.hostId))
+                                    .sorted(Comparator.comparing(Packet::source));
+            List readable =
+                    packets.filter(this::hasExpectedType)
+                            .filter(it -> read.reads(it.message()))
+                            .toList();
+            return read.step(hostState, new Inbox(log.hostId, readable), local);
+        }
+        return ((HostAction) action).step(hostState, local);
     }
 }

@@ -8,13 +8,20 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.reflect.TypeToken;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 
+import dev.ironwright.invariants.internal.input.InputText;
 import dev.ironwright.protocols.Added;
+import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Records;
 
+import org.jspecify.annotations.Nullable;
+
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,7 +45,7 @@ final class LoggedValueDecoder {
     /// The JSON key that holds the name of a record's type.
     private static final String TYPE_KEY = "#";
 
-    private final Map<Class<?>, RecordShape> shapesByRecordClass = new HashMap<>();
+    private final Map<TypeToken<?>, RecordShape> shapesByType = new HashMap<>();
 
     /// The cached constructor and components of a record type.
     private record RecordShape(Constructor<?> constructor, List<ComponentInfo> components) {}
@@ -47,7 +54,11 @@ final class LoggedValueDecoder {
 
     /// Decodes the value of a record component.
     Object decode(JsonElement json, RecordComponent component) {
-        return decode(json, TypeToken.of(component.getGenericType()));
+        try {
+            return decode(json, TypeToken.of(component.getGenericType()));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(component.getName() + ": " + e.getMessage(), e);
+        }
     }
 
     /// Decodes a value of the given type.
@@ -56,16 +67,19 @@ final class LoggedValueDecoder {
     Object decode(JsonElement json, TypeToken<?> type) {
         var rawType = type.wrap().getRawType();
         if (rawType == HostId.class) {
-            return parseHostId(json.getAsString());
+            return parseHostId(asText(json, "a host"));
         }
         if (rawType.isEnum()) {
-            return decodeEnumConstant(json.getAsString(), rawType);
+            return decodeEnumConstant(asText(json, "an enum constant"), rawType);
         }
         if (rawType == Optional.class) {
+            if (asArray(json, "an Optional").size() > 1) {
+                throw shapeError(json, "an Optional", "at most one element");
+            }
             return decodeElements(json, type, Optional.class).findFirst();
         }
         if (Map.class.isAssignableFrom(rawType)) {
-            return decodeMap(json.getAsJsonArray(), type);
+            return decodeMap(asArray(json, "a map"), type);
         }
         if (Collection.class.isAssignableFrom(rawType)) {
             return toCollection(decodeElements(json, type, Iterable.class).toList(), rawType);
@@ -74,37 +88,130 @@ final class LoggedValueDecoder {
     }
 
     private static Object decodeScalar(JsonElement json, Class<?> type) {
-        if (type == Integer.class) {
-            return json.getAsInt();
+        if (Number.class.isAssignableFrom(type)) {
+            return decodeNumber(json, type);
         }
-        if (type == Long.class) {
-            return json.getAsLong();
-        }
-        if (type == Boolean.class) {
+        if (type == Boolean.class
+                && json instanceof JsonPrimitive value
+                && Set.of("true", "false").contains(value.getAsString())) {
             return json.getAsBoolean();
         }
         if (type == String.class) {
-            return json.getAsString();
+            return asText(json, "the value");
+        }
+        if (type == Character.class && asText(json, "the value").length() == 1) {
+            return json.getAsString().charAt(0);
+        }
+        if (type == Clock.class) {
+            return new Clock((Integer) decodeNumber(json, Integer.class));
         }
         return Stream.of(type)
                 .filter(Class::isSealed)
                 .flatMap(subtype -> Arrays.stream(subtype.getPermittedSubclasses()))
                 .filter(Class::isEnum)
-                .map(subtype -> decodeEnumConstant(json.getAsString(), subtype))
+                .<Object>flatMap(subtype -> Arrays.stream(subtype.getEnumConstants()))
+                .filter(constant -> json.equals(new JsonPrimitive(((Enum<?>) constant).name())))
                 .findFirst()
                 .orElseThrow(() -> typeMismatchError(json, type));
+    }
+
+    private static Object decodeNumber(JsonElement json, Class<?> type) {
+        var number = asNumber(json, "the value");
+        try {
+            return switch (type.getSimpleName()) {
+                case "Byte" -> number.byteValueExact();
+                case "Short" -> number.shortValueExact();
+                case "Integer" -> number.intValueExact();
+                case "Long" -> number.longValueExact();
+                case "BigInteger" -> number.toBigIntegerExact();
+                case "Float" -> number.floatValue();
+                case "Double" -> number.doubleValue();
+                default -> number;
+            };
+        } catch (ArithmeticException _) {
+            throw typeMismatchError(json, type);
+        }
+    }
+
+    /// Also accepts digits in a string, which is how many libraries write 64-bit integers.
+    static BigDecimal asNumber(JsonElement json, String subject) {
+        try {
+            return json.getAsJsonPrimitive().getAsBigDecimal();
+        } catch (NumberFormatException | IllegalStateException _) {
+            throw shapeError(json, subject, "a number");
+        }
+    }
+
+    static long asLong(JsonElement json, String subject) {
+        return (Long) decodeNumber(new JsonPrimitive(asNumber(json, subject)), Long.class);
+    }
+
+    static String asText(@Nullable JsonElement json, String subject) {
+        if (json instanceof JsonPrimitive primitive && primitive.isString()) {
+            return primitive.getAsString();
+        }
+        throw shapeError(json, subject, "a string");
+    }
+
+    static JsonObject asObject(JsonElement json, String subject) {
+        if (json instanceof JsonObject object) {
+            return object;
+        }
+        throw shapeError(json, subject, "an object");
+    }
+
+    static JsonArray asArray(JsonElement json, String subject) {
+        if (json instanceof JsonArray array) {
+            return array;
+        }
+        throw shapeError(json, subject, "an array");
+    }
+
+    private static IllegalArgumentException shapeError(
+            @Nullable JsonElement json, String subject, String expected) {
+        return new IllegalArgumentException(
+                "%s is %s; write %s"
+                        .formatted(
+                                subject,
+                                json == null ? "missing" : InputText.excerpt(json),
+                                expected));
+    }
+
+    static void requireKnownFields(Class<?> type, JsonObject json) {
+        for (var key : json.keySet()) {
+            if (!key.equals(TYPE_KEY)
+                    && Records.components(type).stream()
+                            .noneMatch(it -> it.getName().equals(key))) {
+                throw unknownFieldError(type, key);
+            }
+        }
+    }
+
+    static IllegalArgumentException unknownFieldError(Class<?> type, String name) {
+        return new IllegalArgumentException(
+                "%s has no field named %s; use one of %s"
+                        .formatted(
+                                type.getSimpleName(),
+                                InputText.excerpt(name),
+                                Records.components(type).stream()
+                                        .map(RecordComponent::getName)
+                                        .toList()));
     }
 
     private static IllegalArgumentException typeMismatchError(JsonElement json, Class<?> type) {
         return new IllegalArgumentException(
                 "expected a value of type %s in the log, but found %s"
-                        .formatted(type.getSimpleName(), json));
+                        .formatted(type.getSimpleName(), InputText.excerpt(json)));
     }
 
     static HostId parseHostId(String name) {
         int roleNameEnd = name.length();
         while (roleNameEnd > 0 && Character.isDigit(name.charAt(roleNameEnd - 1))) {
             roleNameEnd--;
+        }
+        if (roleNameEnd == name.length()) {
+            throw shapeError(
+                    new JsonPrimitive(name), "a host", "its role and index, such as server0");
         }
         return new HostId(
                 name.substring(0, roleNameEnd), Integer.parseInt(name.substring(roleNameEnd)));
@@ -123,7 +230,7 @@ final class LoggedValueDecoder {
     private Stream<Object> decodeElements(
             JsonElement json, TypeToken<?> type, Class<?> containerType) {
         var elementType = type.resolveType(containerType.getTypeParameters()[0]);
-        return StreamSupport.stream(json.getAsJsonArray().spliterator(), false)
+        return StreamSupport.stream(asArray(json, "a collection").spliterator(), false)
                 .map(elementJson -> decode(elementJson, elementType));
     }
 
@@ -148,8 +255,12 @@ final class LoggedValueDecoder {
         var valueType = type.resolveType(Map.class.getTypeParameters()[1]);
         var map = new LinkedHashMap<Object, Object>();
         for (var pairJson : keyValuePairs) {
-            var keyValuePair = pairJson.getAsJsonArray();
-            map.put(decode(keyValuePair.get(0), keyType), decode(keyValuePair.get(1), valueType));
+            var pair = asArray(pairJson, "a map entry");
+            if (pair.size() != 2
+                    || map.put(decode(pair.get(0), keyType), decode(pair.get(1), valueType))
+                            != null) {
+                throw shapeError(pair, "a map entry", "one [key, value] pair for each key");
+            }
         }
         var rawType = type.getRawType();
         if (rawType == ImmutableSortedMap.class) {
@@ -163,14 +274,23 @@ final class LoggedValueDecoder {
 
     private Object decodeRecord(JsonElement json, TypeToken<?> declaredType) {
         var recordJson = json.getAsJsonObject();
-        var name = recordJson.get(TYPE_KEY).getAsString();
+        var name =
+                !recordJson.has(TYPE_KEY) && declaredType.getRawType().isRecord()
+                        ? declaredType.getRawType().getSimpleName()
+                        : asText(recordJson.get(TYPE_KEY), "the type name \"#\" of a record");
         var recordClass =
                 recordNamed(declaredType.getRawType(), name)
                         .orElseThrow(
                                 () -> unknownRecordError(json, declaredType.getRawType(), name));
         var shape =
-                shapesByRecordClass.computeIfAbsent(
-                        recordClass, _ -> shapeOf(recordClass, declaredType));
+                shapesByType.computeIfAbsent(
+                        declaredType.getRawType() == recordClass
+                                ? declaredType
+                                : TypeToken.of(recordClass),
+                        _ -> shapeOf(recordClass, declaredType));
+        if (recordJson.size() != shape.components.size() + 1 || !recordJson.has(TYPE_KEY)) {
+            requireKnownFields(recordClass, recordJson);
+        }
         var componentValues =
                 shape.components.stream()
                         .map(component ->

@@ -30,7 +30,12 @@ public final class RecentSteps {
     ///
     /// @param timestampMillis the host's timestamp, in milliseconds since the epoch
     record ReplayedStep(
-            int hostIndex, Step.Taken step, Object nextHostState, long timestampMillis) {}
+            int hostIndex,
+            Step.Taken step,
+            Object nextHostState,
+            long timestampMillis,
+            Optional<ReplayedNetwork.Delivery> delivery,
+            List<Candidate.Restart> earlierRestarts) {}
 
     /// @param loggedHostIndices the indices of the hosts that write a log
     /// @param initialState the state before the first step, which must not be modified afterwards

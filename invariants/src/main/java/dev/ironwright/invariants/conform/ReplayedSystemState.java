@@ -5,121 +5,86 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Ghost;
+import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// The mutable global state that is reconstructed from the hosts' step logs.
 final class ReplayedSystemState {
 
     private final Instance modelInstance;
-    private final int maxPackets;
+    private final UndoLog undoLog;
     private final List<Object> hostStates;
-    private final Map<Packet<?>, Integer> copyCountsByPacket;
+    private final ReplayedNetwork network;
     private final Optional<Environment> environment;
     private Optional<Ghost<?>> ghostState;
-    private boolean hasEvictedPacket;
 
-    /// @param maxPackets the maximum number of packets to retain; beyond it, the oldest is evicted
     /// @param hostStates the states of all hosts, in the order of the setup
     ReplayedSystemState(
-            Instance modelInstance,
-            int maxPackets,
-            List<Object> hostStates,
-            Optional<Environment> environment) {
-        this(
-                modelInstance,
-                maxPackets,
-                new ArrayList<>(hostStates),
-                new LinkedHashMap<>(),
-                environment,
-                modelInstance.setup().ghost());
-    }
-
-    private ReplayedSystemState(
-            Instance modelInstance,
-            int maxPackets,
-            List<Object> hostStates,
-            Map<Packet<?>, Integer> copyCountsByPacket,
-            Optional<Environment> environment,
-            Optional<Ghost<?>> ghostState) {
+            Instance modelInstance, int maxPackets, List<Object> hostStates, UndoLog undoLog) {
         this.modelInstance = modelInstance;
-        this.maxPackets = maxPackets;
-        this.hostStates = hostStates;
-        this.copyCountsByPacket = copyCountsByPacket;
-        this.environment = environment;
-        this.ghostState = ghostState;
+        this.undoLog = undoLog;
+        this.hostStates = new ArrayList<>(hostStates);
+        var setup = modelInstance.setup();
+        network = new ReplayedNetwork(setup, maxPackets, undoLog);
+        environment =
+                setup.faults().happen()
+                        ? Optional.of(Environment.initial(setup.faults(), modelInstance.hosts()))
+                        : Optional.empty();
+        ghostState = setup.ghost();
     }
 
+    private ReplayedSystemState(ReplayedSystemState original) {
+        modelInstance = original.modelInstance;
+        undoLog = new UndoLog();
+        hostStates = new ArrayList<>(original.hostStates);
+        network = original.network.copy(undoLog);
+        environment = original.environment;
+        ghostState = original.ghostState;
+    }
+
+    /// Returns a copy that backtracking does not affect.
     ReplayedSystemState copy() {
-        return new ReplayedSystemState(
-                modelInstance,
-                maxPackets,
-                new ArrayList<>(hostStates),
-                new LinkedHashMap<>(copyCountsByPacket),
-                environment,
-                ghostState);
+        return new ReplayedSystemState(this);
+    }
+
+    ReplayedNetwork network() {
+        return network;
     }
 
     Object hostState(int hostIndex) {
         return hostStates.get(hostIndex);
     }
 
-    /// Replaces the state of a host without taking a step.
-    void setHostState(int hostIndex, Object hostState) {
-        hostStates.set(hostIndex, hostState);
+    void initialize(int hostIndex, Outcome.Move<?> start) {
+        undoLog.set(hostStates, hostIndex, start.next());
+        var host = modelInstance.hosts().get(hostIndex);
+        start.sent().forEach(send -> network.send(new Packet<>(host, send.to(), send.message())));
     }
 
-    void send(Packet<?> packet) {
-        copyCountsByPacket.merge(
-                packet,
-                1,
-                (oldCopyCount, addedCopyCount) ->
-                        receiveRemovesPacket() ? oldCopyCount + addedCopyCount : 1);
-        if (copyCountsByPacket.size() > maxPackets) {
-            var oldestFirstIterator = copyCountsByPacket.keySet().iterator();
-            oldestFirstIterator.next();
-            oldestFirstIterator.remove();
-            hasEvictedPacket = true;
-        }
+    void restart(Candidate.Restart restart) {
+        undoLog.set(hostStates, restart.hostIndex(), restart.state());
+        restart.unreceived().forEach(network::restore);
     }
 
-    /// Returns whether the network is non-duplicating, so that a receive removes the packet.
-    boolean receiveRemovesPacket() {
-        return modelInstance.setup().network().consumes();
-    }
-
-    /// Returns whether a packet has been evicted.
-    boolean hasEvictedPacket() {
-        return hasEvictedPacket;
-    }
-
-    boolean isInFlight(Packet<?> packet) {
-        return copyCountsByPacket.containsKey(packet);
-    }
-
-    /// Applies a step that takes a host to the given state.
+    /// Applies a step whose delivery has been prepared.
     void applyStep(int hostIndex, Step.Taken step, Object nextState) {
-        hostStates.set(hostIndex, nextState);
-        if (receiveRemovesPacket()) {
-            step.received()
-                    .ifPresent(it ->
-                            copyCountsByPacket.computeIfPresent(
-                                    it, (_, copyCount) -> copyCount == 1 ? null : copyCount - 1));
-        }
-        step.sent().forEach(this::send);
+        undoLog.set(hostStates, hostIndex, nextState);
+        step.received().ifPresent(network::consume);
+        step.sent().forEach(network::send);
+        var oldGhostState = ghostState;
+        undoLog.add(() -> ghostState = oldGhostState);
         ghostState = ghostState.map(it -> updateGhost(it, step));
     }
 
-    /// Applies a retained step, whose received packet may have been evicted since.
+    /// Applies a retained step, and the faults before it.
     void applyStep(ReplayedStep replayedStep) {
-        replayedStep.step().received().filter(packet -> !isInFlight(packet)).ifPresent(this::send);
+        replayedStep.earlierRestarts().forEach(this::restart);
+        replayedStep.delivery().ifPresent(network::prepare);
         applyStep(replayedStep.hostIndex(), replayedStep.step(), replayedStep.nextHostState());
     }
 
@@ -136,14 +101,16 @@ final class ReplayedSystemState {
     }
 
     GlobalState toGlobalState(KnownHosts knownHosts) {
-        var packets = new ArrayList<Packet<?>>();
-        copyCountsByPacket.forEach(
-                (packet, copyCount) -> packets.addAll(Collections.nCopies(copyCount, packet)));
+        return toGlobalState(knownHosts, true);
+    }
+
+    /// @param withHistory whether to include the packets and the current ghost variables
+    GlobalState toGlobalState(KnownHosts knownHosts, boolean withHistory) {
         return new GlobalState(
                 knownHosts.allHostStates(hostStates),
-                packets,
-                Optional.empty(),
-                ghostState.map(Object.class::cast),
+                withHistory ? network.packets() : List.of(),
+                modelInstance.setup().shared().stream().findFirst(),
+                (withHistory ? ghostState : modelInstance.setup().ghost()).map(Object.class::cast),
                 environment);
     }
 }

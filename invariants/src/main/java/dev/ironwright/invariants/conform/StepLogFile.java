@@ -2,37 +2,29 @@ package dev.ironwright.invariants.conform;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.invariants.internal.input.InputText;
+import dev.ironwright.protocols.HostId;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /// Reads one host's step log, which has one JSON object per line. A truncated line is skipped
 /// only at the end of the file or before a restart.
 final class StepLogFile implements Closeable {
 
-    private static final int BUFFER_BYTES = 1 << 16;
-
-    /// A log may have any length, but each line is parsed in memory.
-    private static final int MAX_LINE_MIB = 128;
-
     private final Path path;
     private final boolean hostIsRunning;
-    private final InputStream in;
-    private final byte[] readBuffer = new byte[BUFFER_BYTES];
-    private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
-    private int bufferStart;
-    private int bufferEnd;
-    private int lineNumber;
-    private boolean endsWithNewline;
+    private final LineReader lines;
+    private final List<String> truncatedLines = new ArrayList<>();
+    private JsonObject header = new JsonObject();
     private String pendingErrorMessage = "";
     private @Nullable JsonObject currentLine;
 
@@ -42,8 +34,13 @@ final class StepLogFile implements Closeable {
     StepLogFile(Path path, boolean hostIsRunning) throws IOException {
         this.path = path;
         this.hostIsRunning = hostIsRunning;
-        in = Files.newInputStream(path);
-        advanceToNextLine();
+        lines = new LineReader(path, hostIsRunning);
+        try {
+            advanceToNextLine();
+        } catch (IOException | RuntimeException e) {
+            lines.close();
+            throw e;
+        }
     }
 
     /// Returns the current line, or null if all lines written so far have been read.
@@ -53,7 +50,7 @@ final class StepLogFile implements Closeable {
 
     /// Returns the location of the current line, such as `steps/replica0.steps.jsonl:17`.
     String currentLocation() {
-        return path + ":" + lineNumber;
+        return path + ":" + lines.lineNumber();
     }
 
     /// Advances to the next line.
@@ -61,16 +58,16 @@ final class StepLogFile implements Closeable {
     /// @throws UnreadableLogException if the line is malformed
     void advanceToNextLine() throws IOException {
         currentLine = null;
-        for (var text = readLine();
+        for (var text = lines.next(StepLogFile::isComplete);
                 currentLine == null && text != null;
-                text = currentLine == null ? readLine() : null) {
-            lineNumber++;
+                text = currentLine == null ? lines.next(StepLogFile::isComplete) : null) {
             if (text.isBlank()) {
                 continue;
             }
             var line = parse(text);
             // A host that was killed while writing logs its restart on a new line.
-            if (!pendingErrorMessage.isEmpty() && (line == null || !line.has("state"))) {
+            if (!pendingErrorMessage.isEmpty()
+                    && (line == null || !line.has("state") || line.has("action"))) {
                 throw new UnreadableLogException(pendingErrorMessage);
             }
             if (line == null) {
@@ -78,6 +75,7 @@ final class StepLogFile implements Closeable {
                         currentLocation()
                                 + ": malformed log entry; expected a JSON object, but found "
                                 + InputText.excerpt(text);
+                truncatedLines.add(currentLocation());
                 if (!isTruncated(text)) {
                     throw new UnreadableLogException(pendingErrorMessage);
                 }
@@ -86,7 +84,7 @@ final class StepLogFile implements Closeable {
                 currentLine = line;
             }
         }
-        if (!pendingErrorMessage.isEmpty() && endsWithNewline && !hostIsRunning) {
+        if (!pendingErrorMessage.isEmpty() && lines.endsWithNewline() && !hostIsRunning) {
             throw new UnreadableLogException(pendingErrorMessage);
         }
     }
@@ -112,9 +110,15 @@ final class StepLogFile implements Closeable {
         return true;
     }
 
+    private static boolean isComplete(String text) {
+        return text.strip().endsWith("}") && !isTruncated(text.strip());
+    }
+
     private @Nullable JsonObject parse(String text) {
         try {
-            return InputText.parseJson(text).getAsJsonObject();
+            var line = InputText.parseJson(text).getAsJsonObject();
+            line.entrySet().removeIf(entry -> entry.getValue().isJsonNull());
+            return line;
         } catch (InputText.NestingTooDeepException e) {
             throw new UnreadableLogException(currentLocation() + ": " + e.getMessage());
         } catch (JsonParseException | IllegalStateException _) {
@@ -122,43 +126,43 @@ final class StepLogFile implements Closeable {
         }
     }
 
-    private @Nullable String readLine() throws IOException {
-        while (true) {
-            for (int index = bufferStart; index < bufferEnd; index++) {
-                if (readBuffer[index] == '\n') {
-                    appendToPartialLine(index);
-                    bufferStart = index + 1;
-                    endsWithNewline = true;
-                    return takeCompletedLine();
-                }
-            }
-            appendToPartialLine(bufferEnd);
-            bufferStart = 0;
-            bufferEnd = Math.max(0, in.read(readBuffer));
-            if (bufferEnd == 0) {
-                endsWithNewline &= partialLine.size() == 0;
-                return hostIsRunning || partialLine.size() == 0 ? null : takeCompletedLine();
-            }
-        }
-    }
-
-    private void appendToPartialLine(int endOffset) {
-        if (partialLine.size() + endOffset - bufferStart > MAX_LINE_MIB << 20) {
+    /// Validates the current line as the first line of a log.
+    void readHeader() {
+        header = Objects.requireNonNull(currentLine);
+        if (header.has("action") || header.has("kept")) {
             throw new UnreadableLogException(
-                    "%s:%d: the line exceeds the limit of %d MiB; check that the file is a step log"
-                            .formatted(path, lineNumber + 1, MAX_LINE_MIB));
+                    currentLocation()
+                            + ": the log does not begin with the host's initial state. Use the"
+                            + " complete log file.");
         }
-        partialLine.write(readBuffer, bufferStart, endOffset - bufferStart);
+        header.asMap().putIfAbsent("bounds", new JsonObject());
+        try {
+            var _ = host();
+            var _ = LoggedValueDecoder.asText(header.get("protocol"), "\"protocol\"");
+            LoggedValueDecoder.asObject(header.get("bounds"), "\"bounds\"").remove("#");
+        } catch (IllegalArgumentException e) {
+            throw new UnreadableLogException(currentLocation(), e);
+        }
     }
 
-    private String takeCompletedLine() {
-        var text = partialLine.toString(StandardCharsets.UTF_8);
-        partialLine.reset();
-        return text;
+    HostId host() {
+        return LoggedValueDecoder.parseHostId(
+                LoggedValueDecoder.asText(header.get("host"), "\"host\""));
+    }
+
+    /// Generated servers log their state as a record named `Saved`.
+    boolean isOfGeneratedServer() {
+        return header.get("state") instanceof JsonObject state
+                && new JsonPrimitive("Saved").equals(state.get("#"));
+    }
+
+    /// Returns the locations of the truncated lines that were skipped.
+    List<String> truncatedLines() {
+        return truncatedLines;
     }
 
     @Override
     public void close() throws IOException {
-        in.close();
+        lines.close();
     }
 }

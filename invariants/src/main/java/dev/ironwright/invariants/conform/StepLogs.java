@@ -5,25 +5,22 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.internal.FileNames;
-import dev.ironwright.protocols.model.ClaimType;
-import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
-import dev.ironwright.protocols.model.Parameter;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /// The step logs of all hosts of one run, opened for conformance checking.
@@ -78,6 +75,11 @@ public final class StepLogs implements Closeable {
             for (var path : paths) {
                 logFiles.add(new StepLogFile(path, hostsAreRunning));
             }
+            for (var file : logFiles) {
+                if (file.currentLine() == null) {
+                    file.close();
+                }
+            }
             logFiles.removeIf(file -> file.currentLine() == null);
             commonHeader = readCommonHeader();
         } catch (IOException | RuntimeException e) {
@@ -89,6 +91,15 @@ public final class StepLogs implements Closeable {
     /// Returns the first line of the first log, after checking that all logs name the same
     /// protocol and bounds. Returns an empty object if there are no logs.
     private JsonObject readCommonHeader() {
+        var hosts = new HashSet<HostId>();
+        for (var file : logFiles) {
+            file.readHeader();
+            if (!hosts.add(file.host())) {
+                throw new UnreadableLogException(
+                        "%s: %s has a second log. Keep one file for each host."
+                                .formatted(file.currentLocation(), file.host()));
+            }
+        }
         var headers =
                 logFiles.stream().map(file -> Objects.requireNonNull(file.currentLine())).toList();
         for (int i = 0; i < headers.size(); i++) {
@@ -161,8 +172,7 @@ public final class StepLogs implements Closeable {
     /// logs. This is a lower bound, because a host that was stopped early may have no log.
     private Map<String, Long> hostCountsByRole() {
         return logFiles.stream()
-                .map(file -> Objects.requireNonNull(file.currentLine()).get("host").getAsString())
-                .map(LoggedValueDecoder::parseHostId)
+                .map(StepLogFile::host)
                 .collect(Collectors.toMap(HostId::role, host -> host.index() + 1L, Math::max));
     }
 
@@ -179,71 +189,9 @@ public final class StepLogs implements Closeable {
     private static String toSettingText(JsonElement value) {
         return value.isJsonArray()
                 ? StreamSupport.stream(value.getAsJsonArray().spliterator(), false)
-                        .map(JsonElement::getAsString)
+                        .map(StepLogs::toSettingText)
                         .collect(Collectors.joining(","))
-                : value.getAsString();
-    }
-
-    /// Returns the state invariants that can be checked from the logs. This excludes claims
-    /// that read hosts without a log (such as clients) or ghost variables that observe them,
-    /// and claims that quantify over a domain that cannot be enumerated (such as log slots).
-    public List<String> checkableClaimNames(Instance instance) {
-        var loggedHostNames =
-                logFiles.stream()
-                        .map(file ->
-                                Objects.requireNonNull(file.currentLine())
-                                        .get("host")
-                                        .getAsString())
-                        .collect(Collectors.toSet());
-        var unloggedRoles =
-                instance.setup().roles().stream()
-                        .filter(role ->
-                                instance.hosts().stream()
-                                        .filter(host -> host.role().equals(role.name()))
-                                        .anyMatch(
-                                                host -> !loggedHostNames.contains(host.toString())))
-                        .<Class<?>>map(role -> role.state())
-                        .toList();
-        return instance.model().claims().stream()
-                .filter(ClaimSampler::isStateInvariant)
-                .filter(claim -> isCheckable(instance, claim, unloggedRoles))
-                .map(ClaimType::name)
-                .toList();
-    }
-
-    private static boolean isCheckable(
-            Instance instance, ClaimType claim, List<Class<?>> unloggedRoles) {
-        return Stream.concat(claim.components().stream(), claim.witness().stream())
-                .allMatch(component ->
-                        switch (component) {
-                            case Component.Hosts(var stateClass) ->
-                                    !unloggedRoles.contains(stateClass);
-                            case Component.AllHosts(var stateClass) ->
-                                    !unloggedRoles.contains(stateClass);
-                            case Component.GhostVariables _ -> unloggedRoles.isEmpty();
-                            case Component.Changes _,
-                                    Component.Abstraction _,
-                                    Component.TheEnvironment _,
-                                    Component.SharedVariables _ ->
-                                    false;
-                            case Component.Values(var parameter) ->
-                                    hasDomain(instance, claim, parameter);
-                            case Component.Packets _,
-                                    Component.AllPackets _,
-                                    Component.AllCopies _,
-                                    Component.Inboxes _,
-                                    Component.TheBounds _ ->
-                                    true;
-                        });
-    }
-
-    private static boolean hasDomain(Instance instance, ClaimType claim, Parameter parameter) {
-        try {
-            var _ = instance.domains().of(claim.record(), parameter);
-            return true;
-        } catch (IllegalArgumentException _) {
-            return false;
-        }
+                : value.isJsonPrimitive() ? value.getAsString() : value.toString();
     }
 
     /// Replays the logs in the model to their ends.
@@ -251,7 +199,14 @@ public final class StepLogs implements Closeable {
     /// @param instance the model instance, with the claims to check
     /// @throws UnreadableLogException if a line does not match the model
     public ConformanceResult replayToEnd(Instance instance) throws IOException {
-        return new LogReplayer(instance, logFiles, LogReplayer.MemoryLimits.KEEP_ALL_PACKETS)
+        return replayToEnd(instance, LogReplayer.Effort.DEFAULT);
+    }
+
+    /// As [#replayToEnd(Instance)], with the given effort.
+    public ConformanceResult replayToEnd(Instance instance, LogReplayer.Effort effort)
+            throws IOException {
+        return new LogReplayer(
+                        instance, logFiles, LogReplayer.MemoryLimits.KEEP_ALL_PACKETS, effort)
                 .replayToEnd();
     }
 
@@ -261,7 +216,7 @@ public final class StepLogs implements Closeable {
     /// @throws UnreadableLogException if the logged hosts do not belong to the model
     public LogReplayer createLiveReplayer(Instance instance, LogReplayer.MemoryLimits memoryLimits)
             throws IOException {
-        return new LogReplayer(instance, logFiles, memoryLimits);
+        return new LogReplayer(instance, logFiles, memoryLimits, LogReplayer.Effort.DEFAULT);
     }
 
     @Override

@@ -9,4 +9,8 @@ public final class UnreadableLogException extends RuntimeException {
     public UnreadableLogException(String message) {
         super(message);
     }
+
+    UnreadableLogException(String location, RuntimeException cause) {
+        super(location + ": invalid log entry: " + cause.getMessage(), cause);
+    }
 }

@@ -1,11 +1,14 @@
 package dev.ironwright.invariants.conform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.claims.SlowClaimException;
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
@@ -15,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 class ClaimSamplerTest {
 
@@ -50,23 +55,33 @@ class ClaimSamplerTest {
     private final KnownHosts knownHosts = new KnownHosts(instance);
     private final ReplayedSystemState state =
             new ReplayedSystemState(
-                    instance, 10, List.of(new ConstantState.Stone(2)), Optional.empty());
+                    instance, 10, List.of(new ConstantState.Stone(2)), new UndoLog());
+    private final Map<String, String> skipped = new TreeMap<>();
+
+    private ClaimSampler sampler(Duration timeout) {
+        return new ClaimSampler(
+                instance,
+                ClaimSampler.Group.HOSTS,
+                timeout,
+                new OutsideInputs(instance, new TreeSet<>()),
+                skipped);
+    }
 
     @Test
     void claimThatTimesOutIsReportedOnceAndSkippedAfterwards() {
-        var claims = new ClaimSampler(instance, Duration.ofNanos(-1));
-        assertThrows(SlowClaimException.class, () -> claims.checkClaims(state, knownHosts));
-        assertThrows(SlowClaimException.class, () -> claims.checkClaims(state, knownHosts));
-        assertEquals(0, claims.checkedStateCount());
-        assertEquals(List.of("Heavy", "Light"), claims.timedOutClaimNames());
-        assertTrue(claims.checkClaims(state, knownHosts).isEmpty());
-        assertEquals(1, claims.checkedStateCount());
+        var claims = sampler(Duration.ofNanos(-1));
+        assertTrue(claims.check(Optional.empty(), state, knownHosts, false).isEmpty());
+        assertEquals(
+                Map.of("Heavy", ClaimSampler.TOO_SLOW, "Light", ClaimSampler.TOO_SLOW), skipped);
+        assertEquals(List.of(), claims.claimNames());
     }
 
     @Test
     void claimsWithinTimeLimitAreAllEvaluated() {
-        var claims = new ClaimSampler(instance, Duration.ofHours(1));
-        assertEquals("Light", claims.checkClaims(state, knownHosts).orElseThrow().property());
-        assertEquals(List.of(), claims.timedOutClaimNames());
+        var claims = sampler(Duration.ofHours(1));
+        assertEquals(
+                "Light",
+                claims.check(Optional.empty(), state, knownHosts, false).orElseThrow().property());
+        assertEquals(Map.of(), skipped);
     }
 }

@@ -9,6 +9,7 @@ import dev.ironwright.protocols.model.Instance;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The output of `conform --format json`.
@@ -20,6 +21,11 @@ public record ConformanceJson(
         long steps,
         @SerializedName("asked") long statesChecked,
         List<String> slowClaims,
+        List<String> notCompared,
+        Map<String, String> skippedClaims,
+        List<String> sampledClaims,
+        List<String> candidates,
+        @Nullable String reason,
         @SerializedName("place") @Nullable String location,
         @SerializedName("what") @Nullable String mismatch,
         @Nullable String property,
@@ -43,16 +49,22 @@ public record ConformanceJson(
                 replayStatistics.acceptedStepCount(),
                 replayStatistics.checkedStateCount(),
                 replayStatistics.timedOutClaimNames(),
+                replayStatistics.notCompared(),
+                replayStatistics.skippedClaims(),
+                replayStatistics.sampledClaims(),
+                result.mismatch().map(ConformanceResult.StepMismatch::candidates).orElse(List.of()),
+                result instanceof ConformanceResult.Inconclusive inconclusive
+                        ? inconclusive.reason()
+                        : null,
                 switch (result) {
                     case ConformanceResult.Conforms _ -> null;
+                    case ConformanceResult.Inconclusive it -> it.longestPrefix().logLocation();
                     case ConformanceResult.StepMismatch mismatchResult ->
                             mismatchResult.logLocation();
                     case ConformanceResult.ClaimViolated violationResult ->
                             violationResult.logLocation();
                 },
-                result instanceof ConformanceResult.StepMismatch mismatchResult
-                        ? mismatchResult.problem()
-                        : null,
+                result.mismatch().map(ConformanceResult.StepMismatch::problem).orElse(null),
                 result instanceof ConformanceResult.ClaimViolated violationResult
                         ? violationResult.violation().property()
                         : null,

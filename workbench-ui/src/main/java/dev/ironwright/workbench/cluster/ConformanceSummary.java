@@ -4,6 +4,7 @@ import dev.ironwright.invariants.conform.ConformanceResult;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.workbench.services.ConformanceProgress;
 
+import java.util.ArrayList;
 import java.util.Optional;
 
 /// Formats the status of the conformance check of a running cluster.
@@ -24,9 +25,15 @@ final class ConformanceSummary {
     private static String describeFailure(ConformanceProgress progress, ConformanceResult result) {
         return switch (result) {
             case ConformanceResult.Conforms _ -> describeConformance(progress);
-            case ConformanceResult.StepMismatch(var _, var logLocation, var difference, var _) ->
+            case ConformanceResult.StepMismatch it ->
                     "After %,d steps, a server diverges from the model: %s%n%s"
-                            .formatted(progress.checkedStepCount(), difference, logLocation);
+                            .formatted(progress.checkedStepCount(), it.problem(), it.logLocation());
+            case ConformanceResult.Inconclusive it ->
+                    "Inconclusive after %,d steps: %s.%n%s"
+                            .formatted(
+                                    progress.checkedStepCount(),
+                                    it.reason(),
+                                    it.longestPrefix().logLocation());
             case ConformanceResult.ClaimViolated(
                             var _,
                             var logLocation,
@@ -67,5 +74,16 @@ final class ConformanceSummary {
             text.append("The oldest packets have been discarded.");
         }
         return text.toString().strip();
+    }
+
+    /// Lists the rejected candidates and the gaps in the check, one on each line.
+    static String details(Optional<ConformanceProgress> conformance) {
+        var lines = new ArrayList<String>();
+        conformance
+                .flatMap(ConformanceProgress::failure)
+                .flatMap(ConformanceResult::mismatch)
+                .ifPresent(it -> lines.addAll(it.details()));
+        conformance.ifPresent(it -> lines.addAll(it.caveats()));
+        return String.join("\n", lines);
     }
 }

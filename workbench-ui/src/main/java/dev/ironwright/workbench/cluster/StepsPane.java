@@ -11,6 +11,7 @@ import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.collections.SetChangeListener;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.CheckMenuItem;
@@ -35,6 +36,8 @@ final class StepsPane extends VBox {
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
+    private static final int MAX_DETAILS_HEIGHT = 120;
+
     private final StepsViewModel viewModel;
     private final ControlledTraceViewModel traceViewModel;
 
@@ -57,6 +60,7 @@ final class StepsPane extends VBox {
                 .addAll(
                         createHeader(diagram, exploreCommand),
                         createVerdictBar(onOpenTrace),
+                        createDetailsLabel(),
                         diagram,
                         createSelectedStepPane(diagram));
     }
@@ -112,6 +116,20 @@ final class StepsPane extends VBox {
             }
         });
         return menuItem;
+    }
+
+    private Label createDetailsLabel() {
+        var label = new Label();
+        label.setId("conformance-details");
+        label.setWrapText(true);
+        label.setMaxHeight(MAX_DETAILS_HEIGHT);
+        label.setPadding(new Insets(4, 12, 4, 12));
+        label.textProperty().bind(viewModel.conformanceProperty().map(ConformanceSummary::details));
+        label.managedProperty().bind(label.textProperty().isNotEmpty());
+        var tooltip = Buttons.createTooltip("");
+        tooltip.textProperty().bind(label.textProperty());
+        label.setTooltip(tooltip);
+        return label;
     }
 
     private HBox createVerdictBar(Consumer<DisplayedTrace> onOpenTrace) {

@@ -243,6 +243,7 @@ public final class StepsViewModel {
         return switch (result) {
             case ConformanceResult.Conforms _ -> Optional.empty();
             case ConformanceResult.StepMismatch mismatch -> Optional.of(mismatch.recentSteps());
+            case ConformanceResult.Inconclusive it -> stepsToFailure(it.longestPrefix());
             case ConformanceResult.ClaimViolated claimViolation ->
                     Optional.of(claimViolation.recentSteps());
         };
@@ -338,7 +339,20 @@ public final class StepsViewModel {
     private Optional<DisplayedTrace> toDisplayedTrace(ConformanceResult result) {
         return switch (result) {
             case ConformanceResult.Conforms _ -> Optional.empty();
-            case ConformanceResult.StepMismatch(var _, var logLocation, var detail, var steps) ->
+            case ConformanceResult.Inconclusive it ->
+                    Optional.of(
+                            toDisplayedTrace(
+                                    it.longestPrefix().recentSteps(),
+                                    DisplayedTrace.TraceOutcome.MODEL_ERROR,
+                                    "may differ from its servers",
+                                    it.reason(),
+                                    it.longestPrefix().logLocation()));
+            case ConformanceResult.StepMismatch(
+                            var _,
+                            var logLocation,
+                            var detail,
+                            var _,
+                            var steps) ->
                     Optional.of(
                             toDisplayedTrace(
                                     steps,

@@ -5,6 +5,7 @@ import dev.ironwright.invariants.conform.RecentSteps;
 import dev.ironwright.protocols.model.Instance;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// A snapshot of the conformance check of a running cluster.
@@ -16,6 +17,7 @@ import java.util.Optional;
 /// @param checkedStateCount the number of states in which claims were evaluated
 /// @param checkingLag how far checking lags behind the servers
 /// @param hasDiscardedPackets whether old packets have been discarded
+/// @param caveats the values that were not compared and the claims that were skipped
 /// @param failure the mismatch or violation that ended the check, if any
 public record ConformanceProgress(
         Instance instance,
@@ -25,4 +27,5 @@ public record ConformanceProgress(
         long checkedStateCount,
         Duration checkingLag,
         boolean hasDiscardedPackets,
+        List<String> caveats,
         Optional<ConformanceResult> failure) {}

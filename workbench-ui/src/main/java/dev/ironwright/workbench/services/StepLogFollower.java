@@ -132,11 +132,11 @@ final class StepLogFollower implements AutoCloseable {
         settings.putAll(stepLogs.get().boundSettings());
         settings.putAll(stepLogs.get().inferHostCountBounds(loadedModel.model(), settings));
         var network = Optional.of(configuredInstance.setup().network());
-        var checkableClaims =
-                stepLogs.get().checkableClaimNames(loadedModel.model().within(settings, network));
-        var instance = loadedModel.model().claiming(checkableClaims).within(settings, network);
+        var instance = loadedModel.model().within(settings, network);
         var replayer = stepLogs.get().createLiveReplayer(instance, RETENTION_LIMITS);
-        return Optional.of(new ReplaySession(stepLogs.get(), instance, replayer));
+        return Optional.of(
+                new ReplaySession(
+                        stepLogs.get(), replayer.recentSteps().instanceWithClients(), replayer));
     }
 
     /// Returns the progress of checking, or empty until every server has started.
@@ -150,15 +150,17 @@ final class StepLogFollower implements AutoCloseable {
         }
         return replaySession.map(it -> {
             var recentSteps = it.replayer.recentSteps();
-            var checkedCounts = it.replayer.coverage();
+            var checkedCounts =
+                    mismatch.map(ConformanceResult::coverage).orElseGet(it.replayer::coverage);
             return new ConformanceProgress(
                     it.instance,
                     recentSteps,
                     checkedCounts.acceptedStepCount(),
-                    it.replayer.invariantCount(),
+                    checkedCounts.claimCount(),
                     checkedCounts.checkedStateCount(),
                     checkingLag(it.replayer),
                     it.replayer.hasEvictedPackets(),
+                    checkedCounts.caveats(),
                     mismatch);
         });
     }

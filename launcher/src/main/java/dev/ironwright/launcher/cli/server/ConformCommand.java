@@ -2,6 +2,7 @@ package dev.ironwright.launcher.cli.server;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.conform.ConformanceResult;
+import dev.ironwright.invariants.conform.LogReplayer;
 import dev.ironwright.invariants.conform.RecentSteps;
 import dev.ironwright.invariants.conform.StepLogs;
 import dev.ironwright.invariants.conform.UnreadableLogException;
@@ -25,6 +26,7 @@ import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ConformanceJson;
 import dev.ironwright.launcher.json.Json;
+import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.StepLog;
 
@@ -63,6 +65,16 @@ public final class ConformCommand implements Command {
                                         "FILE.itf.json",
                                         "writes the trace that leads to the mismatch"
                                                 + " or violation"),
+                                OptionSpecs.valueOption(
+                                        "--search-limit",
+                                        "N",
+                                        "the number of candidate steps to try when backtracking"
+                                                + " over partial logs (default: "
+                                                + LogReplayer.Effort.DEFAULT.searchLimit()
+                                                + ")"),
+                                OptionSpecs.flagOption(
+                                        "--no-sampling",
+                                        "checks every claim on every step, however slow"),
                                 OutputFile.forceOption(),
                                 OptionSpecs.formatOption()),
                         List.of(
@@ -103,11 +115,9 @@ public final class ConformCommand implements Command {
             TraceDestination traceFile,
             Console console)
             throws IOException {
-        var fullModel = loadModel(logs, options, console);
-        var checkableClaims = logs.checkableClaimNames(fullModel.instance());
-        var checkedModel =
-                fullModel.withClaims(checkableClaims, options.networkOverride("--network"));
-        var conformanceResult = logs.replayToEnd(checkedModel.instance());
+        var effort = effort(options);
+        var checkedModel = loadModel(logs, options, console);
+        var conformanceResult = logs.replayToEnd(checkedModel.instance(), effort);
         var recentSteps = recentSteps(conformanceResult);
         var instance =
                 recentSteps.map(RecentSteps::instanceWithClients).orElse(checkedModel.instance());
@@ -131,19 +141,20 @@ public final class ConformCommand implements Command {
                             trace);
             console.print(Json.serialize(json));
         } else {
-            console.print(
-                    resultLines(
-                            conformanceResult,
-                            loadedModel,
-                            checkableClaims.size(),
-                            logFolder,
-                            console));
+            console.print(resultLines(conformanceResult, loadedModel, logFolder, console));
         }
         var writtenTrace = traceFile.write(trace, console);
         writtenTrace.userMessage().ifPresent(console::printErr);
         return writtenTrace.exitCode() == ExitCode.OK
                 ? exitCode(conformanceResult)
                 : writtenTrace.exitCode();
+    }
+
+    private static LogReplayer.Effort effort(ParsedOptions options) {
+        return new LogReplayer.Effort(
+                options.positiveLong("--search-limit")
+                        .orElse(LogReplayer.Effort.DEFAULT.searchLimit()),
+                !options.hasOption("--no-sampling"));
     }
 
     private static LoadedModel loadModel(StepLogs logs, ParsedOptions options, Console console)
@@ -188,7 +199,11 @@ public final class ConformCommand implements Command {
         return switch (conformanceResult) {
             case ConformanceResult.Conforms _ -> ExitCode.OK;
             case ConformanceResult.StepMismatch _ -> ExitCode.DIFFERS;
-            case ConformanceResult.ClaimViolated _ -> ExitCode.VIOLATED;
+            case ConformanceResult.Inconclusive _ -> ExitCode.LIMIT;
+            case ConformanceResult.ClaimViolated it ->
+                    it.violation().tuple() instanceof Refinement<?>
+                            ? ExitCode.UNREFINED
+                            : ExitCode.VIOLATED;
         };
     }
 
@@ -196,6 +211,7 @@ public final class ConformCommand implements Command {
         return switch (conformanceResult) {
             case ConformanceResult.Conforms _ -> "agrees";
             case ConformanceResult.StepMismatch _ -> "differs";
+            case ConformanceResult.Inconclusive _ -> "inconclusive";
             case ConformanceResult.ClaimViolated _ -> "violated";
         };
     }
@@ -210,6 +226,7 @@ public final class ConformCommand implements Command {
         return switch (conformanceResult) {
             case ConformanceResult.Conforms _ -> Optional.empty();
             case ConformanceResult.StepMismatch mismatch -> Optional.of(mismatch.recentSteps());
+            case ConformanceResult.Inconclusive it -> recentSteps(it.longestPrefix());
             case ConformanceResult.ClaimViolated violation -> Optional.of(violation.recentSteps());
         };
     }
@@ -217,7 +234,6 @@ public final class ConformCommand implements Command {
     private static List<String> resultLines(
             ConformanceResult conformanceResult,
             LoadedModel loadedModel,
-            int claimCount,
             Path logFolder,
             Console console) {
         var lines = new ArrayList<String>();
@@ -237,26 +253,28 @@ public final class ConformCommand implements Command {
                                                 replayStatistics.acceptedStepCount(), "step"),
                                         TextFormat.formatCount(
                                                 replayStatistics.hostCount(), "host"),
-                                        TextFormat.formatCount(claimCount, "claim"),
+                                        TextFormat.formatCount(
+                                                replayStatistics.claimCount(), "claim"),
                                         TextFormat.formatCount(
                                                 replayStatistics.checkedStateCount(), "state")),
                         "  "));
-        if (!replayStatistics.timedOutClaimNames().isEmpty()) {
-            lines.addAll(
-                    LineWrapper.wrap(
-                            "Claims skipped in the last states, because they are too"
-                                    + " slow with this many packets: "
-                                    + String.join(", ", replayStatistics.timedOutClaimNames()),
-                            "  "));
-        }
+        replayStatistics.caveats().forEach(it -> lines.addAll(LineWrapper.wrap(it, "  ")));
+        conformanceResult.mismatch().ifPresent(it -> lines.addAll(candidateLines(it)));
         var verdictLine =
                 switch (conformanceResult) {
                     case ConformanceResult.Conforms _ ->
                             style.styleSuccess("Agrees: ")
                                     + loadedModel.modelName()
                                     + " allows every logged step.";
-                    case ConformanceResult.StepMismatch(var _, var location, var mismatch, var _) ->
-                            style.styleError("Differs: ") + location + ": " + mismatch;
+                    case ConformanceResult.StepMismatch it ->
+                            style.styleError("Differs: ") + it.logLocation() + ": " + it.problem();
+                    case ConformanceResult.Inconclusive it ->
+                            style.styleError("Inconclusive: ")
+                                    + it.reason()
+                                    + ". The longest prefix found ends at "
+                                    + it.longestPrefix().logLocation()
+                                    + ": "
+                                    + it.longestPrefix().problem();
                     case ConformanceResult.ClaimViolated(
                                     var _,
                                     var location,
@@ -302,6 +320,19 @@ public final class ConformCommand implements Command {
                     traceText.formatChanges(
                             StateDifference.between(
                                     traceTree.stateBeforeStep(i), step.stateAfter())));
+        }
+        return lines;
+    }
+
+    private static List<String> candidateLines(ConformanceResult.StepMismatch mismatch) {
+        var lines = new ArrayList<String>();
+        if (!mismatch.details().isEmpty()) {
+            lines.add(
+                    "The longest fitting prefix has %s. Candidates for the next step:"
+                            .formatted(
+                                    TextFormat.formatCount(
+                                            mismatch.coverage().acceptedStepCount(), "step")));
+            mismatch.details().forEach(it -> lines.addAll(LineWrapper.wrap("- " + it, "  ")));
         }
         return lines;
     }

@@ -1,0 +1,73 @@
+package dev.ironwright.invariants.conform;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// The open choices of a bounded depth-first search, and the states known to be dead ends.
+final class Backtracker {
+
+    /// Older choices are abandoned, to bound memory on long logs.
+    private static final int MAX_UNDO_ENTRIES = 1_000_000;
+
+    private record Choice(long undoPosition, long depth, Iterator<Runnable> alternatives) {}
+
+    private final UndoLog undoLog;
+    private final Supplier<Object> snapshot;
+    private final Deque<Choice> choices = new ArrayDeque<>();
+    private final Map<Long, Set<Object>> deadEndsByDepth = new HashMap<>();
+    private boolean hasAbandonedChoice;
+
+    /// @param snapshot returns a value that determines how the search can continue
+    Backtracker(UndoLog undoLog, Supplier<Object> snapshot) {
+        this.undoLog = undoLog;
+        this.snapshot = snapshot;
+    }
+
+    /// Runs the first alternative, and keeps the others for [#backtrack].
+    void choose(long depth, Iterator<Runnable> alternatives) {
+        var first = alternatives.next();
+        if (alternatives.hasNext()) {
+            choices.add(new Choice(undoLog.position(), depth, alternatives));
+        }
+        first.run();
+        while (hasChoices()
+                && undoLog.position() - choices.getFirst().undoPosition > MAX_UNDO_ENTRIES) {
+            hasAbandonedChoice |= choices.removeFirst().alternatives.hasNext();
+        }
+        undoLog.discardBefore(hasChoices() ? choices.getFirst().undoPosition : undoLog.position());
+    }
+
+    /// Runs the latest untried alternative in its original state. Returns false if there is none.
+    boolean backtrack() {
+        while (hasChoices()) {
+            var choice = choices.getLast();
+            undoLog.revertTo(choice.undoPosition);
+            if (choice.alternatives.hasNext()) {
+                choice.alternatives.next().run();
+                return true;
+            }
+            deadEndsByDepth.computeIfAbsent(choice.depth, _ -> new HashSet<>()).add(snapshot.get());
+            choices.removeLast();
+        }
+        return false;
+    }
+
+    boolean isKnownDeadEnd(long depth) {
+        var deadEnds = deadEndsByDepth.get(depth);
+        return deadEnds != null && deadEnds.contains(snapshot.get());
+    }
+
+    boolean hasChoices() {
+        return !choices.isEmpty();
+    }
+
+    boolean hasAbandonedChoice() {
+        return hasAbandonedChoice;
+    }
+}

@@ -1,0 +1,304 @@
+package dev.ironwright.invariants.conform;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.conform.ConformanceResult.CheckCoverage;
+import dev.ironwright.invariants.conform.RecentSteps.ReplayedStep;
+import dev.ironwright.invariants.conform.ReplayedNetwork.Delivery;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.ReadInbox;
+import dev.ironwright.protocols.model.Instance;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The execution of the model that the search is extending, with its first violation.
+final class ReplayedExecution {
+
+    private final Instance instance;
+    private final Map<HostId, HostLog> logs;
+    private final UndoLog undoLog;
+    private final int maxSteps;
+    private final boolean samplesClaims;
+    private final boolean readsInboxes;
+    private final Set<String> omissions;
+    private final Map<String, String> skippedClaims;
+    private final Set<String> sampledClaims = new TreeSet<>();
+    private final OutsideInputs outsideInputs;
+    private final List<ClaimSampler> samplers;
+    private final int claimCount;
+    private final ReplayedSystemState state;
+    private final ReplayedSystemState oldestRetainedState;
+    private final Deque<ReplayedStep> recentSteps = new ArrayDeque<>();
+    private KnownHosts knownHosts;
+    private Progress progress = new Progress(0, 0, 0, "", true, List.of());
+    private Optional<ConformanceResult> violation = Optional.empty();
+
+    /// @param isChecked whether all claims have been checked in the last state
+    /// @param restarts the restarts since the last step
+    private record Progress(
+            long lines,
+            long steps,
+            long checkedStates,
+            String location,
+            boolean isChecked,
+            List<Candidate.Restart> restarts) {}
+
+    ReplayedExecution(
+            Instance instance,
+            Map<HostId, HostLog> logs,
+            UndoLog undoLog,
+            LogReplayer.MemoryLimits limits,
+            boolean samplesClaims,
+            Set<String> omissions) {
+        this.instance = instance;
+        this.logs = logs;
+        this.undoLog = undoLog;
+        this.samplesClaims = samplesClaims;
+        this.omissions = omissions;
+        maxSteps = limits.maxSteps();
+        readsInboxes = instance.actions().stream().anyMatch(it -> it.action() instanceof ReadInbox);
+        skippedClaims = UncheckableClaims.of(instance, logs.keySet());
+        outsideInputs = new OutsideInputs(instance, omissions);
+        var timeout = samplesClaims ? Duration.ofSeconds(1) : Duration.ofDays(1);
+        samplers =
+                Stream.of(ClaimSampler.Group.values())
+                        .map(it ->
+                                new ClaimSampler(
+                                        instance, it, timeout, outsideInputs, skippedClaims))
+                        .toList();
+        var claimNames = samplers.stream().flatMap(it -> it.claimNames().stream()).toList();
+        claimCount = claimNames.size();
+        knownHosts = new KnownHosts(instance.claiming(claimNames));
+        var hostStates =
+                IntStream.range(0, instance.hosts().size())
+                        .<Object>mapToObj(
+                                i -> LogReplayer.initialOutcomes(instance, i).getFirst().next())
+                        .toList();
+        state = new ReplayedSystemState(instance, limits.maxPackets(), hostStates, undoLog);
+        oldestRetainedState =
+                new ReplayedSystemState(instance, limits.maxPackets(), hostStates, undoLog);
+    }
+
+    ReplayedSystemState state() {
+        return state;
+    }
+
+    long lineCount() {
+        return progress.lines;
+    }
+
+    boolean readsInboxes() {
+        return readsInboxes;
+    }
+
+    Optional<ConformanceResult> violation() {
+        return violation;
+    }
+
+    long lastStepTimeMillis() {
+        return recentSteps.isEmpty() ? 0 : recentSteps.getLast().timestampMillis();
+    }
+
+    void start(List<Outcome.Move<?>> starts, String location) {
+        for (int i = 0; i < starts.size(); i++) {
+            state.initialize(i, starts.get(i));
+            oldestRetainedState.initialize(i, starts.get(i));
+        }
+        setProgress(new Progress(0, 0, 0, location, true, List.of()));
+        samplers.forEach(it -> check(it, Optional.empty(), true));
+    }
+
+    /// Appends the event that explains a host's pending line, and checks the claims.
+    void append(HostLog log, Candidate candidate) {
+        var line = log.pendingLine();
+        var oldHostState = state.hostState(log.hostIndex);
+        log.advance(candidate, oldHostState, undoLog);
+        try {
+            prepare(log, line, candidate);
+        } catch (IllegalArgumentException e) {
+            throw new UnreadableLogException(line.location(), e);
+        }
+        boolean isModelStep =
+                candidate instanceof Candidate.Take
+                        || (candidate instanceof Candidate.Restart restart && restart.isCrash());
+        var statesBefore =
+                isModelStep ? captureForDueClaims() : Map.<ClaimSampler, Optional<GlobalState>>of();
+        var restarts = new ArrayList<>(progress.restarts);
+        if (candidate instanceof Candidate.Take take) {
+            retain(toReplayedStep(log, line, take));
+            state.applyStep(log.hostIndex, take.step(), take.state());
+            restarts.clear();
+        } else if (candidate instanceof Candidate.Restart restart) {
+            state.restart(restart);
+            restarts.add(restart);
+            if (!restart.isCrash() && !restart.state().equals(oldHostState)) {
+                samplers.forEach(it ->
+                        it.skip(
+                                ClaimSampler::readsGhost,
+                                "a restart undid steps that the ghost variables had recorded"));
+            }
+        }
+        boolean isChecked = statesBefore.size() == samplers.size();
+        setProgress(
+                new Progress(
+                        progress.lines + 1,
+                        progress.steps + (candidate instanceof Candidate.Take ? 1 : 0),
+                        progress.checkedStates + (isChecked ? 1 : 0),
+                        line.location(),
+                        isModelStep ? isChecked : progress.isChecked,
+                        restarts));
+        statesBefore.forEach((sampler, before) -> check(sampler, before, false));
+    }
+
+    private Map<ClaimSampler, Optional<GlobalState>> captureForDueClaims() {
+        var states = new LinkedHashMap<ClaimSampler, Optional<GlobalState>>();
+        for (var sampler : samplers) {
+            if (!samplesClaims || sampler.isSampleDue()) {
+                states.put(sampler, sampler.capture(state, knownHosts));
+            } else if (Collections.disjoint(sampledClaims, sampler.claimNames())) {
+                sampledClaims.addAll(sampler.claimNames());
+            }
+        }
+        return states;
+    }
+
+    private void prepare(HostLog log, LogEntry line, Candidate candidate) {
+        if (candidate instanceof Candidate.Take take) {
+            take.delivery().ifPresent(it -> deliver(log, it));
+            take.step().sent().forEach(it -> register(it.destination()));
+            outsideInputs.addParameters(line.actionType().orElseThrow(), take.step().action());
+        } else if (candidate instanceof Candidate.Keep(var delivery)) {
+            deliver(log, delivery);
+        }
+    }
+
+    private void deliver(HostLog log, Delivery delivery) {
+        var packet = delivery.packet();
+        register(packet.source());
+        state.network().prepare(delivery);
+        if (!logs.containsKey(packet.source())) {
+            outsideInputs.add(packet.message());
+        }
+        if (delivery.lostCount() > 0
+                && !instance.setup().network().loses()
+                && (instance.setup().faults().partitions() > 0
+                        || instance.setup().handlesRetries())) {
+            omissions.add("the number of lost packets, as the model has partitions or retries");
+        }
+        if (readsInboxes && log.inbox.add(packet)) {
+            undoLog.add(() -> log.inbox.remove(packet));
+        }
+    }
+
+    private void register(HostId host) {
+        if (!knownHosts.contains(host)) {
+            var oldHosts = knownHosts;
+            undoLog.add(() -> knownHosts = oldHosts);
+            knownHosts = knownHosts.withClient(host);
+        }
+    }
+
+    /// Checks the last state if sampling has passed over it.
+    void checkLastState(boolean evenIfSlow) {
+        if (!progress.isChecked
+                && (evenIfSlow || samplers.stream().allMatch(ClaimSampler::isSampleDue))) {
+            setProgress(
+                    new Progress(
+                            progress.lines,
+                            progress.steps,
+                            progress.checkedStates + 1,
+                            progress.location,
+                            true,
+                            progress.restarts));
+            samplers.forEach(it -> check(it, Optional.empty(), false));
+        }
+    }
+
+    private void check(ClaimSampler sampler, Optional<GlobalState> before, boolean isInitial) {
+        if (violation.isEmpty()) {
+            sampler.check(before, state, knownHosts, isInitial)
+                    .ifPresent(it -> {
+                        violation =
+                                Optional.of(
+                                        new ConformanceResult.ClaimViolated(
+                                                coverage(),
+                                                progress.location,
+                                                it,
+                                                recentSteps(Optional.empty())));
+                        undoLog.add(() -> violation = Optional.empty());
+                    });
+        }
+    }
+
+    private void setProgress(Progress newProgress) {
+        var oldProgress = progress;
+        undoLog.add(() -> progress = oldProgress);
+        progress = newProgress;
+    }
+
+    ReplayedStep toReplayedStep(HostLog log, LogEntry line, Candidate.Take take) {
+        return new ReplayedStep(
+                log.hostIndex,
+                take.step(),
+                take.state(),
+                line.timestampMillis(),
+                take.delivery(),
+                progress.restarts);
+    }
+
+    private void retain(ReplayedStep step) {
+        recentSteps.add(step);
+        undoLog.add(recentSteps::removeLast);
+        if (recentSteps.size() > maxSteps) {
+            var oldest = recentSteps.removeFirst();
+            undoLog.add(() -> recentSteps.addFirst(oldest));
+            oldestRetainedState.applyStep(oldest);
+        }
+    }
+
+    RecentSteps recentSteps(Optional<ReplayedStep> rejectedStep) {
+        var steps = new ArrayList<>(recentSteps);
+        rejectedStep.ifPresent(it -> {
+            steps.add(it);
+            it.step().received().ifPresent(packet -> register(packet.source()));
+            it.step().sent().forEach(packet -> register(packet.destination()));
+        });
+        var hostIndices = new TreeSet<Integer>();
+        logs.values().forEach(it -> hostIndices.add(it.hostIndex));
+        return new RecentSteps(
+                knownHosts,
+                hostIndices,
+                oldestRetainedState.copy(),
+                steps,
+                progress.steps - recentSteps.size());
+    }
+
+    CheckCoverage coverage() {
+        var notCompared = new ArrayList<>(omissions);
+        logs.values()
+                .forEach(log ->
+                        log.truncatedLines()
+                                .forEach(it -> notCompared.add("the truncated line " + it)));
+        return new CheckCoverage(
+                logs.size(),
+                progress.steps,
+                claimCount,
+                progress.checkedStates,
+                notCompared,
+                new TreeMap<>(skippedClaims),
+                List.copyOf(sampledClaims));
+    }
+}

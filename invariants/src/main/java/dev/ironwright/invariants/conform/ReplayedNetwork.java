@@ -1,0 +1,248 @@
+package dev.ironwright.invariants.conform;
+
+import com.google.common.collect.Iterators;
+
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Setup;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// The packets in flight during a replay. Logs do not record network faults, so a loss or
+/// duplication is inferred when a receive needs it, and is charged to the model's budget.
+final class ReplayedNetwork {
+
+    /// One way to receive a packet.
+    ///
+    /// @param lostCount the number of packets ahead of it in an ordered channel
+    record Delivery(Packet<?> packet, Origin origin, int lostCount) {}
+
+    enum Origin {
+        IN_FLIGHT,
+        DUPLICATE,
+        /// The send is unknown: the sender has no log, or the packet was evicted.
+        ASSUMED
+    }
+
+    private record Route(HostId source, HostId destination) {
+        Route(Packet<?> packet) {
+            this(packet.source(), packet.destination());
+        }
+    }
+
+    private final Setup setup;
+    private final Network kind;
+    private final int maxPackets;
+    private final UndoLog undoLog;
+    private final Map<Packet<?>, Integer> copyCounts = new LinkedHashMap<>();
+    private final Map<Route, Deque<Packet<?>>> queues = new LinkedHashMap<>();
+
+    /// The received packets that may have been duplicated, by [#repeatKey].
+    private final Map<Object, Packet<?>> repeatable = new LinkedHashMap<>();
+
+    private int dropsLeft;
+    private int duplicatesLeft;
+    private boolean hasEvictedPacket;
+
+    /// @param maxPackets the number of packets to retain; beyond it, the oldest is evicted
+    ReplayedNetwork(Setup setup, int maxPackets, UndoLog undoLog) {
+        this.setup = setup;
+        this.maxPackets = maxPackets;
+        this.undoLog = undoLog;
+        kind = setup.network();
+        dropsLeft = setup.faults().drops();
+        duplicatesLeft = kind.consumes() ? setup.faults().duplicates() : 0;
+    }
+
+    ReplayedNetwork copy(UndoLog newUndoLog) {
+        var copy = new ReplayedNetwork(setup, maxPackets, newUndoLog);
+        copy.copyCounts.putAll(copyCounts);
+        queues.forEach((route, queue) -> copy.queues.put(route, new ArrayDeque<>(queue)));
+        copy.repeatable.putAll(repeatable);
+        copy.dropsLeft = dropsLeft;
+        copy.duplicatesLeft = duplicatesLeft;
+        return copy;
+    }
+
+    void send(Packet<?> packet) {
+        add(packet, false);
+        if (copyCounts.size() > maxPackets) {
+            remove(copyCounts.keySet().iterator().next());
+            hasEvictedPacket = true;
+        }
+    }
+
+    /// Puts a received packet back at the head of its channel.
+    void restore(Packet<?> packet) {
+        add(packet, true);
+    }
+
+    private void add(Packet<?> packet, boolean atHead) {
+        undoLog.put(
+                copyCounts, packet, kind.consumes() ? copyCounts.getOrDefault(packet, 0) + 1 : 1);
+        if (kind.ordered()) {
+            var queue = atHead ? queueOf(packet).reversed() : queueOf(packet);
+            queue.addLast(packet);
+            undoLog.add(queue::removeLast);
+        }
+    }
+
+    /// Removes a copy of the packet or, on an ordered network, the head of its channel.
+    private void remove(Packet<?> packet) {
+        Packet<?> removed = kind.ordered() ? queueOf(packet).removeFirst() : packet;
+        if (kind.ordered()) {
+            undoLog.add(() -> queueOf(removed).addFirst(removed));
+        }
+        int count = copyCounts.getOrDefault(removed, 0);
+        assert count > 0;
+        undoLog.put(copyCounts, removed, count == 1 ? null : count - 1);
+    }
+
+    private Deque<Packet<?>> queueOf(Packet<?> packet) {
+        return queues.computeIfAbsent(new Route(packet), _ -> new ArrayDeque<>());
+    }
+
+    /// On an ordered network a copy directly follows its original, so only the last packet of
+    /// each channel can be repeated.
+    private Object repeatKey(Packet<?> packet) {
+        return kind.ordered() ? new Route(packet) : packet;
+    }
+
+    private boolean losesFreely(HostId source, HostId destination) {
+        return kind.loses()
+                || setup.handlesRetries()
+                || (setup.faults().partitions() > 0 && !source.equals(destination));
+    }
+
+    /// Returns the ways to receive a packet now, except those that incur a needless fault.
+    List<Delivery> deliveriesOf(Packet<?> packet) {
+        var deliveries = new ArrayList<Delivery>();
+        if (contains(packet)) {
+            int position =
+                    kind.ordered()
+                            ? Iterators.indexOf(queueOf(packet).iterator(), packet::equals)
+                            : 0;
+            if (position <= dropsLeft || losesFreely(packet.source(), packet.destination())) {
+                deliveries.add(new Delivery(packet, Origin.IN_FLIGHT, position));
+            }
+            if (position == 0) {
+                return deliveries;
+            }
+        }
+        if (duplicatesLeft > 0 && packet.equals(repeatable.get(repeatKey(packet)))) {
+            deliveries.add(new Delivery(packet, Origin.DUPLICATE, 0));
+        }
+        return deliveries;
+    }
+
+    /// Explains why a packet has no delivery.
+    String whyUndeliverable(Packet<?> packet) {
+        if (contains(packet)) {
+            return "%s was received before %s, but the model's network is ordered and allows no further loss"
+                    .formatted(packet, queueOf(packet).getFirst());
+        }
+        return "a packet was received but never sent"
+                + (kind.consumes() ? ", or received more often than the model allows: " : ": ")
+                + packet;
+    }
+
+    /// Returns the packets that a host might receive next, the likeliest first.
+    List<Packet<?>> candidatesFor(HostId host) {
+        Stream<Packet<?>> inFlight =
+                kind.ordered()
+                        ? queues.entrySet().stream()
+                                .filter(channel -> channel.getKey().destination.equals(host))
+                                .flatMap(channel ->
+                                        channel.getValue().stream()
+                                                .limit(reachableCount(channel.getKey())))
+                        : copyCounts.keySet().stream();
+        var packets =
+                Stream.concat(inFlight, repeatable.values().stream())
+                        .filter(packet -> packet.destination().equals(host))
+                        .distinct()
+                        .toList();
+        return kind.consumes() ? packets : packets.reversed();
+    }
+
+    private long reachableCount(Route route) {
+        return losesFreely(route.source, route.destination) ? Long.MAX_VALUE : dropsLeft + 1L;
+    }
+
+    /// Returns whether a packet that is sent later could be the next one that is received.
+    boolean mayDeliverLaterSend(HostId source, HostId destination) {
+        var route = new Route(source, destination);
+        var queue = queues.get(route);
+        return queue == null || queue.size() < reachableCount(route);
+    }
+
+    /// Applies the faults of a delivery, after which its packet can be consumed.
+    void prepare(Delivery delivery) {
+        var packet = delivery.packet;
+        for (int i = 0; i < delivery.lostCount && !queueOf(packet).isEmpty(); i++) {
+            remove(packet);
+            if (!losesFreely(packet.source(), packet.destination())) {
+                dropsLeft--;
+                undoLog.add(() -> dropsLeft++);
+            }
+        }
+        if (delivery.origin == Origin.DUPLICATE) {
+            duplicatesLeft--;
+            undoLog.add(() -> duplicatesLeft++);
+            restore(packet);
+        } else if (kind.ordered() && !packet.equals(queueOf(packet).peekFirst())) {
+            restore(packet);
+        } else if (!contains(packet)) {
+            send(packet);
+        }
+    }
+
+    void consume(Packet<?> packet) {
+        if (kind.consumes()) {
+            remove(packet);
+        }
+        if (duplicatesLeft > 0) {
+            undoLog.put(repeatable, repeatKey(packet), packet);
+        }
+    }
+
+    boolean contains(Packet<?> packet) {
+        return copyCounts.containsKey(packet);
+    }
+
+    boolean hasEvictedPacket() {
+        return hasEvictedPacket;
+    }
+
+    int size() {
+        return copyCounts.size() + repeatable.size();
+    }
+
+    List<Packet<?>> packets() {
+        var packets = new ArrayList<Packet<?>>();
+        if (kind.ordered()) {
+            queues.values().forEach(packets::addAll);
+        } else {
+            copyCounts.forEach(
+                    (packet, count) -> packets.addAll(Collections.nCopies(count, packet)));
+        }
+        return packets;
+    }
+
+    /// Returns a value that is equal only for networks with the same future deliveries.
+    Object snapshot() {
+        return List.of(
+                kind.ordered() ? packets() : new HashMap<>(copyCounts),
+                new HashMap<>(repeatable),
+                dropsLeft,
+                duplicatesLeft);
+    }
+}
