@@ -2,6 +2,7 @@ package dev.ironwright.invariants.conform;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.internal.FileNames;
@@ -94,6 +95,8 @@ public final class StepLogs implements Closeable {
         var hosts = new HashSet<HostId>();
         for (var file : logFiles) {
             file.readHeader();
+            var bounds = Objects.requireNonNull(file.currentLine()).getAsJsonObject("bounds");
+            bounds.asMap().replaceAll((_, value) -> new JsonPrimitive(toSettingText(value)));
             if (!hosts.add(file.host())) {
                 throw new UnreadableLogException(
                         "%s: %s has a second log. Keep one file for each host."
@@ -187,6 +190,9 @@ public final class StepLogs implements Closeable {
     }
 
     private static String toSettingText(JsonElement value) {
+        if (value instanceof JsonPrimitive number && number.isNumber()) {
+            return number.getAsString().replaceFirst("\\.0+$", "");
+        }
         return value.isJsonArray()
                 ? StreamSupport.stream(value.getAsJsonArray().spliterator(), false)
                         .map(StepLogs::toSettingText)
