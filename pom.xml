@@ -325,7 +325,7 @@
         <version>${microraft.version}</version>
         <exclusions>
           <exclusion>
-            <groupId>net.nicoulaj.maven.plugins</groupId>
+            <groupId>net.ju-n.maven.plugins</groupId>
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>

@@ -61,12 +61,6 @@
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>net.ju-n.maven.plugins</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
