@@ -21,7 +21,7 @@ public final class CoverageRecorder {
 
     static final String NONDETERMINISM_WARNING =
             "The implementation is nondeterministic: the same steps gave different results. Control"
-                + " its threads, clocks, random numbers and static state in the driver.";
+                    + " its threads, clocks, random numbers and static state in the driver.";
 
     private final Set<LocalTransition> targets = new HashSet<>();
     private final Set<LocalTransition> missing = new HashSet<>();
@@ -110,9 +110,9 @@ public final class CoverageRecorder {
             throw new AssertionFailedError(
                     stepCount == 0
                             ? "No step was tested. Choose bounds that enable one, and observe"
-                                  + " enough fields to identify the initial state."
+                                    + " enough fields to identify the initial state."
                             : "No step changed anything that the driver observes. Return fields"
-                                  + " that change from Driver.observe.");
+                                    + " that change from Driver.observe.");
         }
     }
 
@@ -120,13 +120,17 @@ public final class CoverageRecorder {
         if (observedFields.isEmpty() && !comparesPackets) {
             throw new AssertionFailedError(
                     "The driver observes nothing. Return fields from Driver.observe, or packets"
-                        + " from Driver.takeSent.");
+                            + " from Driver.takeSent.");
         }
     }
 
     /// Describes the coverage in total and for each host, followed by all gaps.
     public List<String> reportLines() {
         var lines = new ArrayList<String>();
+        if (!isExhaustive) {
+            lines.add(
+                    "Exploration stopped at the state limit. Raise maxStates or lower the bounds.");
+        }
         lines.add(
                 "Covered %s of %s explored transitions in %s executions with %s steps."
                         .formatted(coveredCount(), targets.size(), executionCount, stepCount));
@@ -149,12 +153,9 @@ public final class CoverageRecorder {
         if (!missing.isEmpty()) {
             lines.add(
                     "The other transitions need outcomes that the implementation did not choose, or"
-                        + " that the driver cannot distinguish.");
+                            + " that the driver cannot distinguish.");
         }
-        if (!isExhaustive) {
-            lines.add(
-                    "Exploration stopped at the state limit. Raise maxStates or lower the bounds.");
-        }
+
         describeUncompared().ifPresent(lines::add);
         var withoutEffect = new TreeMap<>(hasEffectByKind);
         withoutEffect.values().removeIf(it -> it);
@@ -173,7 +174,7 @@ public final class CoverageRecorder {
             if (!observedFields.contains(field)) {
                 boolean isPartial =
                         observedFields.stream().anyMatch(it -> it.startsWith(field + "."));
-                names.add(isPartial ? "the rest of " + field : field);
+                names.add(isPartial ? "any other part of " + field : field);
             }
         }
         if (!comparesPackets) {

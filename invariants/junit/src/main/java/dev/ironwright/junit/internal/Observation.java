@@ -130,7 +130,8 @@ record Observation(
                                             ? ""
                                             : " (the types differ)");
             case StateDifference.Added(var path, var element) ->
-                    "%s has %s, which the model lacks".formatted(path, ValueText.format(element));
+                    "%s has an extra %s, which the model lacks"
+                            .formatted(path, ValueText.format(element));
             case StateDifference.Removed(var path, var element) ->
                     "%s lacks %s, which the model has".formatted(path, ValueText.format(element));
         };

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,20 +61,43 @@ public final class TestGenerator {
         coverage.setTargets(explored.witnesses.keySet(), explored.isExhaustive);
         var declined = new HashSet<LocalTransition>();
         var triedPaths = new HashSet<List<Input>>();
+        var crashPaths = new LinkedHashMap<LocalTransition, List<Input>>();
         for (int round = 0; round < MAX_PLANNING_ROUNDS; round++) {
             var declinedBefore = Set.copyOf(declined);
             var tree = search(starts, declined, maxStates);
             for (var witness : tree.witnesses.values()) {
                 var path = tree.inputsThrough(witness);
+                crashAfter(witness)
+                        .ifPresent(crash ->
+                                crashPaths.put(
+                                        witness.transition(),
+                                        Stream.concat(path.stream(), Stream.of(crash)).toList()));
                 if (coverage.isMissing(witness.transition()) && triedPaths.add(path)) {
                     declined.addAll(runner.run(it -> followAndExtend(it, path)).declined);
                 }
             }
             declined.removeIf(it -> !coverage.isMissing(it));
             if (declined.equals(declinedBefore)) {
-                return;
+                break;
             }
         }
+        for (var path : crashPaths.values()) {
+            runner.run(execution -> {
+                path.forEach(execution::tryApply);
+                restartCrashedHosts(execution);
+            });
+        }
+    }
+
+    /// Returns the crash of the host that took a step, if the model allows it. One crash in each
+    /// state would miss a handler that does not persist a state which another handler also reaches.
+    private static Optional<Input> crashAfter(Edge edge) {
+        return edge.step() instanceof Step.Taken taken
+                ? edge.target().edges().stream()
+                        .filter(it -> it.step().equals(new Step.Crash(taken.host())))
+                        .map(Edge::input)
+                        .findFirst()
+                : Optional.empty();
     }
 
     /// Runs random walks. Each step picks a kind of step first, so that packets and parameters

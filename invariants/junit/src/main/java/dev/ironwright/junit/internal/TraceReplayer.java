@@ -69,14 +69,15 @@ public final class TraceReplayer {
                 return;
             } else {
                 throw new AssertionFailedError(
-                        "Step %s of the trace cannot be replayed, because %s."
+                        "Step %s of the trace (to state %s) cannot be replayed, because %s."
                                 .formatted(
                                         execution.inputs.size() + 1,
+                                        execution.inputs.size() + 2,
                                         execution.candidates().size() == 1
                                                 ? "the model does not enable it. Record the trace"
-                                                      + " again"
+                                                        + " again"
                                                 : "the model may not enable it. Observe more"
-                                                      + " fields"));
+                                                        + " fields"));
             }
         }
     }
@@ -97,9 +98,9 @@ public final class TraceReplayer {
             var message =
                     violations.size() == execution.candidates().size()
                             ? "The implementation follows the model to a violation of %s at step"
-                                  + " %s. Fix both."
+                                    + " %s. Fix both."
                             : "The implementation may violate %s at step %s. Observe more fields to"
-                                  + " decide.";
+                                    + " decide.";
             throw new AssertionFailedError(
                     message.formatted(violations.getFirst().property(), execution.inputs.size()));
         }
