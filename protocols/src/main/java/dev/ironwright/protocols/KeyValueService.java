@@ -13,4 +13,8 @@ public @interface KeyValueService {
 
     /// The parameter setting that this requires, as `NAME=VALUE`; empty if there is none.
     String when() default "";
+
+    /// Whether the protocol also executes [KeyValueTransaction]s. If not, its servers accept
+    /// only GET, DEL, and SET without options.
+    boolean transactions() default false;
 }

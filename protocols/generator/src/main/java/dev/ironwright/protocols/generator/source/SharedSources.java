@@ -21,7 +21,14 @@ public final class SharedSources {
     private static final String COLLECTIONS_FOLDER = "/dev/ironwright/protocols/internal/collect/";
 
     private static final List<String> API_CLASSES =
-            List.of("model/Exact", "KeyValueRequest", "SessionTable", "Network", "Values");
+            List.of(
+                    "model/Exact",
+                    "KeyValueRequest",
+                    "KeyValueTransaction",
+                    "KeyValueCommands",
+                    "SessionTable",
+                    "Network",
+                    "Values");
 
     /// The collection classes that generated code names. Those that they or the API classes use
     /// are found automatically.
