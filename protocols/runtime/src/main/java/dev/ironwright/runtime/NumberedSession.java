@@ -18,8 +18,8 @@ public final class NumberedSession implements ClientSession {
     /// A server that answered none of this many recent requests is presumed to be down.
     private static final int LIVENESS_WINDOW_REQUESTS = 3;
 
-    /// The marker bit and the reply that the language's `SessionTable` defines.
-    private static final long EVICTABLE_BIT = 1L << 56;
+    /// `FIRST_DISCARDABLE` and the reply that the language's `SessionTable` defines.
+    private static final long EVICTABLE_BITS = 3L << 55;
 
     private static final Pattern EVICTION_REPLY =
             Pattern.compile("!expired (\\d{17,18}) (\\d{17,18})");
@@ -81,13 +81,13 @@ public final class NumberedSession implements ClientSession {
         requestNumberOffset =
                 Math.max(
                         requestNumberOffset,
-                        isEvictable ? EVICTABLE_BIT | minRequestNumber : minRequestNumber);
+                        isEvictable ? EVICTABLE_BITS | minRequestNumber : minRequestNumber);
     }
 
     /// Marks the requests as those of a client that understands the reply for an evicted session.
     void allowEviction() {
         isEvictable = true;
-        requestNumberOffset = EVICTABLE_BIT;
+        requestNumberOffset = EVICTABLE_BITS;
     }
 
     private void checkEviction(HostName server, Answer response) {
@@ -98,7 +98,7 @@ public final class NumberedSession implements ClientSession {
             if (evictionMatcher.matches()
                     && Long.parseLong(evictionMatcher.group(1)) == response.number()) {
                 throw new SessionExpiredException(
-                        server, Long.parseLong(evictionMatcher.group(2)) - EVICTABLE_BIT);
+                        server, Long.parseLong(evictionMatcher.group(2)) - EVICTABLE_BITS);
             }
         }
     }
