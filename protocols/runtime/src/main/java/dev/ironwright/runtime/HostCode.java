@@ -111,4 +111,9 @@ public interface HostCode {
     default Optional<String> keyValueSetting() {
         return Optional.empty();
     }
+
+    /// Returns whether the key-value service executes conditional writes and transactions.
+    default boolean supportsKeyValueTransactions() {
+        return false;
+    }
 }

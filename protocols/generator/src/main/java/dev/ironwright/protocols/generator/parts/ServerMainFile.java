@@ -72,7 +72,7 @@ record ServerMainFile(
         memberTexts.add(ParameterMethodsText.methodsCode(layout.modelSource().model().bounds()));
         Optional.ofNullable(
                         layout.modelSource().model().type().getAnnotation(KeyValueService.class))
-                .ifPresent(service -> memberTexts.add(keyValueSettingMethod(service)));
+                .ifPresent(service -> memberTexts.add(keyValueMethods(service)));
         CompatibleCodeText.methodCode(layout.modelSource().model().type())
                 .ifPresent(memberTexts::add);
         memberTexts.addAll(
@@ -203,14 +203,19 @@ record ServerMainFile(
                         network == Network.ORDERED || network == Network.ORDERED_LOSSY);
     }
 
-    private static String keyValueSettingMethod(KeyValueService service) {
+    private static String keyValueMethods(KeyValueService service) {
         return """
         @Override
         public Optional<String> keyValueSetting() {
             return Optional.of("%s");
+        }
+
+        @Override
+        public boolean supportsKeyValueTransactions() {
+            return %s;
         }\
         """
-                .formatted(service.when());
+                .formatted(service.when(), service.transactions());
     }
 
     private String hostFactoryMethods() {

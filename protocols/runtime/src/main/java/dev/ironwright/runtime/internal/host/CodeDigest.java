@@ -63,9 +63,14 @@ public final class CodeDigest {
                     "io/netty/",
                     "dev/ironwright/runtime/");
 
-    /// These declare parameters, which are compared separately, or contain the digest itself.
+    /// These declare parameters, which are compared separately, contain the digest itself, or
+    /// configure only the Redis listener.
     private static final Set<String> EXCLUDED_ROOT_METHODS =
-            Set.of("<clinit>", "tuningParameters", "compatibleCodeDigests");
+            Set.of(
+                    "<clinit>",
+                    "tuningParameters",
+                    "compatibleCodeDigests",
+                    "supportsKeyValueTransactions");
 
     private static final ClassValue<String> DIGESTS_BY_CLASS =
             new ClassValue<>() {

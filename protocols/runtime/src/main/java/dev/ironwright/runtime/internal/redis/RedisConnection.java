@@ -1,8 +1,6 @@
 package dev.ironwright.runtime.internal.redis;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.ironwright.runtime.KeyValueClient;
+import dev.ironwright.runtime.Client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -17,37 +15,49 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import org.jspecify.annotations.Nullable;
 
 import java.net.ProtocolException;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
-/// Executes the commands of one Redis connection, on the thread of the store's client.
+/// Reads the commands of one Redis connection, on the thread of the cluster's client.
 ///
 /// Pipelined commands run one at a time, because the cluster may reorder concurrent requests.
+/// Only `QUIT` and input that is not the Redis protocol close the connection: clients reconnect
+/// and resend unanswered commands, which could repeat a write or split a transaction.
 final class RedisConnection extends ChannelInboundHandlerAdapter {
-
-    static final int TIMEOUT_SECONDS = 15;
 
     /// Reading pauses when this many bytes are queued behind the current command.
     private static final int READ_AHEAD_BYTES = 1 << 16;
 
-    private static final int MAX_COMMAND_NAME_BYTES = 64;
+    private static final int LINGER_SECONDS = 15;
+
+    private static final String BUFFERS_FULL =
+            "OOM the server's buffers are full, so the command was not executed; retry later";
+    private static final String BEHIND_TIMEOUT =
+            "ERR an earlier command timed out, so this one was not executed; send it again";
 
     private final Channel channel;
-    private final KeyValueClient store;
-    private final RedisParser parser = new RedisParser();
+    private final BufferBudget budget;
+    private final ReplyWriter replies;
+    private final ClusterRequests cluster;
+    private final RedisSession session;
+    private final RedisParser parser;
     private ByteBuf input = Unpooled.EMPTY_BUFFER;
-    private @Nullable CompletableFuture<?> pendingReply;
-    private int secondsWaited;
+    private long chargedBytes;
+    private int secondsClosing;
     private boolean isProcessing;
+    private boolean isAwaitingDrain;
     private boolean hasInputEnded;
     private boolean isClosing;
 
-    RedisConnection(Channel channel, KeyValueClient store) {
+    /// The buffered commands could overtake one that timed out.
+    private boolean isBehindTimeout;
+
+    RedisConnection(
+            Channel channel, Client client, boolean supportsTransactions, BufferBudget budget) {
         this.channel = channel;
-        this.store = store;
+        this.budget = budget;
+        replies = new ReplyWriter(channel);
+        cluster = new ClusterRequests(client, supportsTransactions, replies, this::processInput);
+        session = new RedisSession(replies, cluster);
+        parser = new RedisParser(session::reject);
     }
 
     @Override
@@ -62,7 +72,15 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean canRunNextCommand() {
-        return !isClosing && pendingReply == null && channel.isWritable();
+        return !isClosing
+                && !cluster.isPending()
+                && channel.isWritable()
+                && budget.allowsGrowth(unsentBytes());
+    }
+
+    private long unsentBytes() {
+        var buffer = channel.unsafe().outboundBuffer();
+        return buffer == null ? 0 : buffer.totalPendingWriteBytes();
     }
 
     private void processInput() {
@@ -71,15 +89,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
         }
         isProcessing = true;
         try {
-            while (canRunNextCommand() && input.isReadable()) {
-                var command = parser.nextCommand(input);
-                if (command == null) {
-                    break;
-                }
-                if (!command.isEmpty()) {
-                    execute(command);
-                }
-            }
+            runCommands();
         } catch (ProtocolException e) {
             sendFinalReply("-ERR Protocol error: " + e.getMessage());
         }
@@ -87,134 +97,76 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
         if (isClosing || !input.isReadable()) {
             input.release();
             input = Unpooled.EMPTY_BUFFER;
+        } else if (input.readerIndex() > Math.max(READ_AHEAD_BYTES, input.readableBytes())) {
+            // A few unread bytes must not retain the buffer of a large command.
+            var unreadBytes = input.copy();
+            input.release();
+            input = unreadBytes;
         } else {
             input.discardSomeReadBytes();
         }
         if (hasInputEnded && (isClosing || canRunNextCommand())) {
             channel.write(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
-        channel.config()
-                .setAutoRead(canRunNextCommand() || input.readableBytes() < READ_AHEAD_BYTES);
+        boolean isReady = canRunNextCommand();
+        channel.config().setAutoRead(isReady || input.readableBytes() < READ_AHEAD_BYTES);
+        if (unsentBytes() > BufferBudget.ALLOWANCE_BYTES) {
+            resumeWhenDrained();
+        }
         channel.flush();
+        updateBudget();
     }
 
-    private void execute(List<byte[]> command) {
-        var commandName = lowerCaseText(command.getFirst());
-        int argumentCount = command.size() - 1;
-        if (!isValidArgumentCount(commandName, argumentCount)) {
-            writeLine("-ERR wrong number of arguments for '" + commandName + "' command");
-            return;
+    private void runCommands() throws ProtocolException {
+        while (canRunNextCommand()) {
+            var words = input.isReadable() ? parser.nextCommand(input) : null;
+            if (words == null) {
+                isBehindTimeout = false;
+                if (!budget.allowsGrowth(parser.retainedBytes() + input.readableBytes())) {
+                    parser.skipCommand(BUFFERS_FULL);
+                }
+                return;
+            }
+            if (!words.isEmpty()) {
+                execute(new RedisCommand(words));
+            }
         }
-        switch (commandName) {
-            case "get" ->
-                    replyWhenComplete(
-                            store.get(command.get(1)),
-                            value ->
-                                    value.ifPresentOrElse(
-                                            this::writeBulkString, () -> writeLine("$-1")));
-            case "set" -> {
-                if (argumentCount == 2) {
-                    replyWhenComplete(
-                            store.set(command.get(1), command.get(2)), _ -> writeLine("+OK"));
-                } else {
-                    writeLine("-ERR SET options are not supported; use SET key value");
-                }
-            }
-            case "del" -> deleteKeysFrom(command, 1, 0);
-            case "ping", "echo" -> {
-                if (argumentCount == 0) {
-                    writeLine("+PONG");
-                } else {
-                    writeBulkString(command.get(1));
-                }
-            }
-            case "select" -> {
-                if (lowerCaseText(command.get(1)).equals("0")) {
-                    writeLine("+OK");
-                } else {
-                    sendFinalReply("-ERR DB index is out of range; use database 0");
-                }
-            }
+    }
+
+    private void execute(RedisCommand command) {
+        switch (command.name()) {
             case "quit" -> sendFinalReply("+OK");
-            // The commands that follow these must not be executed.
-            case "multi" ->
-                    sendFinalReply(
-                            "-ERR transactions are not supported; send commands without MULTI");
+            // The body of an HTTP request must not be executed.
             case "post", "host:" ->
                     sendFinalReply("-ERR this port does not serve HTTP; use a Redis client");
-            default ->
-                    writeLine(
-                            "-ERR unknown command '"
-                                    + commandName
-                                    + "'; use GET, SET, DEL or PING");
+            default -> session.handle(command, temporaryError());
         }
     }
 
-    private static String lowerCaseText(byte[] bytes) {
-        return new String(bytes, 0, Math.min(bytes.length, MAX_COMMAND_NAME_BYTES), UTF_8)
-                .toLowerCase(Locale.ROOT);
+    private @Nullable String temporaryError() {
+        if (isBehindTimeout) {
+            return BEHIND_TIMEOUT;
+        }
+        return budget.allowsGrowth(session.queuedBytes()) ? null : BUFFERS_FULL;
     }
 
-    private static boolean isValidArgumentCount(String commandName, int argumentCount) {
-        return switch (commandName) {
-            case "get", "echo", "select" -> argumentCount == 1;
-            case "set" -> argumentCount >= 2;
-            case "del" -> argumentCount >= 1;
-            case "ping" -> argumentCount <= 1;
-            default -> true;
-        };
-    }
-
-    private void deleteKeysFrom(List<byte[]> command, int keyIndex, int deletedCount) {
-        if (keyIndex == command.size()) {
-            writeLine(":" + deletedCount);
-        } else {
-            replyWhenComplete(
-                    store.delete(command.get(keyIndex)),
-                    keyExisted ->
-                            deleteKeysFrom(
-                                    command,
-                                    keyIndex + 1,
-                                    keyExisted ? deletedCount + 1 : deletedCount));
+    private void resumeWhenDrained() {
+        if (!isAwaitingDrain && !isClosing) {
+            isAwaitingDrain = true;
+            channel.write(Unpooled.EMPTY_BUFFER)
+                    .addListener(_ -> {
+                        isAwaitingDrain = false;
+                        channel.eventLoop().execute(this::processInput);
+                    });
         }
     }
 
-    private <T> void replyWhenComplete(
-            CompletableFuture<T> responseFuture, Consumer<T> replyWriter) {
-        pendingReply = responseFuture;
-        secondsWaited = 0;
-        var _ =
-                responseFuture.whenComplete((result, failure) -> {
-                    pendingReply = null;
-                    if (isClosing) {
-                        return;
-                    }
-                    if (failure == null) {
-                        replyWriter.accept(result);
-                    } else {
-                        writeLine(
-                                "-ERR "
-                                        + Objects.requireNonNullElse(failure.getCause(), failure)
-                                                .getMessage());
-                    }
-                    processInput();
-                });
-    }
-
-    private void writeLine(String text) {
-        writeWithCrlf(
-                channel.alloc()
-                        .ioBuffer(text.length() + 2)
-                        .writeBytes(text.replace('\r', ' ').replace('\n', ' ').getBytes(UTF_8)));
-    }
-
-    private void writeBulkString(byte[] value) {
-        writeLine("$" + value.length);
-        writeWithCrlf(channel.alloc().ioBuffer(value.length + 2).writeBytes(value));
-    }
-
-    private void writeWithCrlf(ByteBuf line) {
-        var _ = channel.write(line.writeByte('\r').writeByte('\n'), channel.voidPromise());
+    private void updateBudget() {
+        long commandBytes = parser.retainedBytes() + session.queuedBytes() + cluster.pendingBytes();
+        long heldBytes =
+                channel.isOpen() ? input.readableBytes() + commandBytes + unsentBytes() : 0;
+        budget.add(heldBytes - chargedBytes);
+        chargedBytes = heldBytes;
     }
 
     /// Sends a reply and shuts down the connection's output. The socket stays open for a while
@@ -222,7 +174,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     /// and the client could lose the reply.
     private void sendFinalReply(String reply) {
         stopProcessing();
-        writeLine(reply);
+        replies.line(reply);
         channel.write(Unpooled.EMPTY_BUFFER)
                 .addListener(_ -> {
                     var _ =
@@ -234,24 +186,19 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
 
     private void stopProcessing() {
         isClosing = true;
-        secondsWaited = 0;
-        if (pendingReply != null) {
-            pendingReply.cancel(false);
-        }
+        cluster.cancel();
     }
 
-    /// Enforces the timeout. Called once a second.
+    /// Enforces the timeouts, and resumes if others have freed the budget. Called once a second.
     void tick() {
-        if (++secondsWaited <= TIMEOUT_SECONDS) {
+        if (isClosing) {
+            if (++secondsClosing > LINGER_SECONDS) {
+                var _ = channel.close();
+            }
             return;
         }
-        if (isClosing) {
-            var _ = channel.close();
-        } else if (pendingReply != null) {
-            // Later commands could overtake this one, so the connection ends here.
-            sendFinalReply(
-                    "-ERR the cluster did not respond, and the command may still take effect; check"
-                            + " that enough servers are running");
+        isBehindTimeout |= cluster.tick();
+        if (isBehindTimeout || isAwaitingDrain) {
             processInput();
         }
     }

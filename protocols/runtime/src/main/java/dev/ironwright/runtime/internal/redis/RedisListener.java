@@ -4,7 +4,6 @@ import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
-import dev.ironwright.runtime.KeyValueClient;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -32,8 +31,12 @@ public final class RedisListener implements AutoCloseable {
 
     private final Client client;
     private final Set<RedisConnection> connections = new HashSet<>();
+    private final BufferBudget budget =
+            new BufferBudget(Math.clamp(Runtime.getRuntime().maxMemory() / 4, 1 << 25, 1 << 28));
+    private final boolean supportsTransactions;
 
-    private RedisListener(Client client) {
+    private RedisListener(Client client, boolean supportsTransactions) {
+        this.supportsTransactions = supportsTransactions;
         this.client = client;
     }
 
@@ -46,7 +49,9 @@ public final class RedisListener implements AutoCloseable {
                         configuration.address(localServer).getAddress(),
                         configuration.redisPort(localServer));
         var listener =
-                new RedisListener(Client.connect(hostCode, configuration, CLIENT_SESSION_COUNT));
+                new RedisListener(
+                        Client.connect(hostCode, configuration, CLIENT_SESSION_COUNT),
+                        hostCode.supportsKeyValueTransactions());
         var endpoint = listener.client.endpoint();
         try {
             endpoint.listen(address, listener::newConnectionHandler);
@@ -65,7 +70,7 @@ public final class RedisListener implements AutoCloseable {
                 .setWriteBufferWaterMark(WRITE_WATER_MARK)
                 .setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-        var connection = new RedisConnection(channel, new KeyValueClient(client));
+        var connection = new RedisConnection(channel, client, supportsTransactions, budget);
         connections.add(connection);
         channel.closeFuture().addListener(_ -> connections.remove(connection));
         if (connections.size() > MAX_CONNECTIONS) {

@@ -9,21 +9,51 @@ import java.net.ProtocolException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Parses Redis commands incrementally: arrays of bulk strings, and inline commands.
 ///
-/// Memory is allocated for bytes that have arrived, never for a declared length.
+/// Memory is allocated for bytes that have arrived, never for a declared length. An oversized
+/// command is skipped, so that the connection stays usable.
 final class RedisParser {
+
+    /// The approximate memory that an argument needs in addition to its bytes.
+    static final int ARGUMENT_OVERHEAD_BYTES = 32;
 
     private static final int MAX_LINE_BYTES = 1 << 16;
     private static final int MAX_ARGUMENTS = 1 << 16;
     private static final int MAX_COMMAND_BYTES = 1 << 24;
 
+    private final Consumer<String> onSkipped;
     private List<byte[]> arguments = List.of();
     private int remainingArguments;
     private int commandBytes;
+    private @Nullable String skipReason;
 
-    /// Returns the next command, which is empty for a blank line, or null if it is incomplete.
+    /// The unread bytes of the argument being skipped, including its CRLF.
+    private long bytesToSkip;
+
+    /// @param onSkipped receives the error for a skipped command, once all of it has been read
+    RedisParser(Consumer<String> onSkipped) {
+        this.onSkipped = onSkipped;
+    }
+
+    /// Returns the memory that the arguments of an incomplete command occupy.
+    long retainedBytes() {
+        return arguments.isEmpty()
+                ? 0
+                : commandBytes + (long) arguments.size() * ARGUMENT_OVERHEAD_BYTES;
+    }
+
+    /// Discards the incomplete command, if any, including the part that has yet to arrive.
+    void skipCommand(String error) {
+        if (remainingArguments > 0 && skipReason == null) {
+            skipReason = error;
+            arguments = List.of();
+        }
+    }
+
+    /// Returns the next command, which is empty if blank or skipped, or null if it is incomplete.
     @Nullable List<byte[]> nextCommand(ByteBuf in) throws ProtocolException {
         if (remainingArguments == 0) {
             int lineEndIndex = findLineEnd(in);
@@ -34,18 +64,22 @@ final class RedisParser {
                 return parseInline(in.readSlice(lineEndIndex + 1 - in.readerIndex()));
             }
             long argumentCount = parseLength(in, lineEndIndex);
-            if (argumentCount > MAX_ARGUMENTS) {
-                throw new ProtocolException("more than 65536 arguments; split the command");
-            }
             in.readerIndex(lineEndIndex + 1);
             remainingArguments = (int) argumentCount;
             arguments = new ArrayList<>(3);
             commandBytes = 0;
+            if (argumentCount > MAX_ARGUMENTS) {
+                skipCommand("ERR the command has more than 65536 arguments; split it");
+            }
         }
         for (; remainingArguments > 0; remainingArguments--) {
-            if (!tryReadArgument(in)) {
+            if (!(bytesToSkip > 0 ? trySkipArgument(in) : tryReadArgument(in))) {
                 return null;
             }
+        }
+        if (skipReason != null) {
+            onSkipped.accept(skipReason);
+            skipReason = null;
         }
         var command = arguments;
         arguments = List.of();
@@ -62,7 +96,12 @@ final class RedisParser {
         }
         long length = parseLength(in, lineEndIndex);
         if (length > MAX_COMMAND_BYTES - commandBytes) {
-            throw new ProtocolException("the command exceeds 16 MiB; send a smaller value");
+            skipCommand("ERR the command exceeds 16 MiB; send a smaller value");
+        }
+        if (skipReason != null) {
+            in.readerIndex(lineEndIndex + 1);
+            bytesToSkip = length + 2;
+            return trySkipArgument(in);
         }
         if (in.writerIndex() - (lineEndIndex + 1) < length + 2) {
             return false;
@@ -75,6 +114,13 @@ final class RedisParser {
         arguments.add(argument);
         commandBytes += argument.length;
         return true;
+    }
+
+    private boolean trySkipArgument(ByteBuf in) {
+        int count = (int) Math.min(bytesToSkip, in.readableBytes());
+        in.skipBytes(count);
+        bytesToSkip -= count;
+        return bytesToSkip == 0;
     }
 
     private static int findLineEnd(ByteBuf in) throws ProtocolException {
@@ -92,8 +138,8 @@ final class RedisParser {
         long length = 0;
         for (int index = firstDigitIndex; isValid && index < lineEndIndex - 1; index++) {
             int digit = in.getByte(index) - '0';
-            isValid = digit >= 0 && digit <= 9;
-            length = Math.min(10 * length + digit, Integer.MAX_VALUE);
+            length = 10 * length + digit;
+            isValid = digit >= 0 && digit <= 9 && length <= Integer.MAX_VALUE;
         }
         if (!isValid) {
             throw new ProtocolException("invalid length");

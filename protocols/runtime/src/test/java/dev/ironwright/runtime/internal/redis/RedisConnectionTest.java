@@ -8,7 +8,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.EchoCode;
-import dev.ironwright.runtime.KeyValueClient;
 import dev.ironwright.runtime.LocalCluster;
 import dev.ironwright.testing.Seeds;
 
@@ -17,6 +16,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +26,8 @@ import java.util.Map;
 
 /// Tests the protocol against a cluster that is down.
 final class RedisConnectionTest {
+
+    private static final String ABORTED = "-EXECABORT.*";
 
     private static Client client;
 
@@ -43,8 +45,13 @@ final class RedisConnectionTest {
     }
 
     private static EmbeddedChannel open() {
+        return open(true, new BufferBudget(1 << 28));
+    }
+
+    private static EmbeddedChannel open(boolean supportsTransactions, BufferBudget budget) {
         var channel = new EmbeddedChannel();
-        channel.pipeline().addLast(new RedisConnection(channel, new KeyValueClient(client)));
+        channel.pipeline()
+                .addLast(new RedisConnection(channel, client, supportsTransactions, budget));
         return channel;
     }
 
@@ -102,10 +109,8 @@ final class RedisConnectionTest {
     @Test
     void nothingIsExecutedAfterAFatalError() {
         Map.of(
-                        "*1\r\n$16777217\r\n",
-                        "16 MiB",
                         "*99999999999999999999\r\n",
-                        "arguments",
+                        "invalid length",
                         "*1\r\n$-1\r\n",
                         "invalid length",
                         "*1\r\n*1\r\n",
@@ -117,11 +122,7 @@ final class RedisConnectionTest {
                         "get \"a\n",
                         "quotes",
                         "POST / HTTP/1.1\r\n",
-                        "HTTP",
-                        "MULTI\n",
-                        "transactions",
-                        "SELECT 1\n",
-                        "database 0")
+                        "HTTP")
                 .forEach((input, error) -> {
                     var channel = open();
                     var reply = send(channel, input + "PING\n");
@@ -130,16 +131,141 @@ final class RedisConnectionTest {
                 });
     }
 
+    private static void assertReplies(String actual, String... patterns) {
+        assertTrue(actual.matches(String.join("\r\n", patterns) + "\r\n"), actual);
+    }
+
+    private static String bulk(int length) {
+        return "$" + length + "\r\n" + "x".repeat(length) + "\r\n";
+    }
+
     @Test
-    void unansweredCommandBlocksLaterCommandsUntilATimeoutClosesTheConnection() {
+    void timeoutRejectsTheBufferedWritesAndKeepsTheConnection() {
         var channel = open();
-        assertEquals("", send(channel, "SET a b\n" + "PING\n".repeat(20_000)));
+        assertEquals(
+                "",
+                send(channel, "INCR a\n" + "PING\n".repeat(20_000) + "INCR a\nMULTI\nINCR a\n"));
         assertFalse(channel.config().isAutoRead());
-        for (int second = 0; second <= RedisConnection.TIMEOUT_SECONDS; second++) {
+        for (int second = 0; second <= ClusterRequests.TIMEOUT_SECONDS; second++) {
             channel.pipeline().get(RedisConnection.class).tick();
         }
-        assertTrue(replies(channel).matches("-ERR the cluster did not respond.*\r\n"));
-        assertFalse(channel.isOpen());
+        channel.runPendingTasks();
+        assertReplies(
+                replies(channel).replace("+PONG\r\n".repeat(20_000), ""),
+                "-ERR the cluster did not respond.*",
+                "-.*not executed.*",
+                ".OK",
+                "-.*not executed.*");
+        assertReplies(send(channel, "INCR b\nEXEC\n"), ".QUEUED", ABORTED);
+        assertEquals("", send(channel, "INCR a\n"));
+        assertTrue(channel.isOpen());
+    }
+
+    @Test
+    void rejectedCommandAbortsItsTransactionAndKeepsTheConnection() {
+        Map.of(
+                        "*3\r\n" + bulk(1) + bulk((1 << 24) + 1) + bulk(1),
+                        "command exceeds 16 MiB",
+                        "*65537\r\n" + bulk(0).repeat(65_537),
+                        "65536 arguments",
+                        "*2\r\n$3\r\nGET\r\n" + bulk((1 << 24) - 3),
+                        "transaction exceeds 16 MiB",
+                        "SET a b NX PX 5\n",
+                        "expiry",
+                        "WATCH a\n",
+                        "WATCH",
+                        "SCAN 0\n",
+                        "listing",
+                        "EVAL x 0\n",
+                        "scripts",
+                        "LPUSH a b\n",
+                        "unknown command",
+                        "INCR\n",
+                        "number of arguments")
+                .forEach((command, error) -> {
+                    var channel = open();
+                    int half = command.length() / 2;
+                    assertReplies(
+                            send(channel, "MULTI\nINCR a\n" + command.substring(0, half)),
+                            ".OK",
+                            ".QUEUED");
+                    assertReplies(
+                            send(channel, command.substring(half) + "UNWATCH\nINCR b\nEXEC\n"),
+                            "-ERR .*" + error + ".*",
+                            ".QUEUED",
+                            ".QUEUED",
+                            ABORTED);
+                    assertEquals("+OK\r\n*0\r\n", send(channel, "MULTI\nEXEC\n"));
+                });
+    }
+
+    @Test
+    void commandsThatDependOnARejectedSelectOrWatchAreNotExecuted() {
+        var channel = open();
+        assertReplies(
+                send(channel, "SELECT 1\nSET a b\nSELECT 0\n"),
+                "-.*database 0",
+                "-.*SELECT 0",
+                ".OK");
+        assertReplies(
+                send(channel, "WATCH a\nMULTI\nSET a b IFEQ ex\nEXEC\n"),
+                "-.*",
+                ".OK",
+                ".QUEUED",
+                ABORTED);
+        assertReplies(
+                send(channel, "WATCH a\nUNWATCH\nMULTI\nEXEC\n"), "-.*", ".OK", ".OK", "\\*0");
+    }
+
+    @Test
+    void serviceWithoutTransactionsReceivesNone() {
+        var error = "-ERR this service has no transactions.*";
+        assertReplies(
+                send(
+                        open(false, new BufferBudget(1 << 20)),
+                        "SET a b NX\nMULTI\nSET a b\nEXEC\nDEL a b\n"),
+                error,
+                ".OK",
+                error,
+                ABORTED);
+    }
+
+    @Test
+    void helloSelectsTheProtocolVersion() {
+        var channel = open();
+        assertReplies(
+                send(channel, "HELLO 4\nHELLO 3 AUTH a b\nCLIENT GETNAME\n"),
+                "-NOPROTO.*",
+                "-ERR AUTH.*",
+                "\\$-1");
+        assertTrue(send(channel, "HELLO 3\n").startsWith("%7\r\n"));
+        assertReplies(
+                send(channel, "CLIENT GETNAME\nINFO persistence\n"),
+                "_",
+                "=30",
+                "txt:# Persistence",
+                "loading:0",
+                "");
+        assertTrue(send(channel, "HELLO 2 SETNAME x\n").startsWith("*14\r\n"));
+        assertEquals(bulk(1), send(channel, "CLIENT GETNAME\n"));
+    }
+
+    @Test
+    void fullBuffersRejectOnlyLargeCommandsUntilTheyAreFreed() {
+        var budget = new BufferBudget(150_000);
+        var holder = open(true, budget);
+        assertEquals("", send(holder, "*3\r\n" + bulk(200_000)));
+        var channel = open(true, budget);
+        var echo = "*2\r\n$4\r\nECHO\r\n" + bulk(100_000).strip();
+        assertReplies(send(channel, echo) + send(channel, "\r\nPING\n"), "-OOM.*", ".PONG");
+        assertReplies(
+                send(channel, "MULTI\n" + "INCR a\n".repeat(1_500) + "EXEC\n")
+                        .replace("+QUEUED\r\n", ""),
+                ".OK",
+                "-OOM.*",
+                ABORTED);
+        holder.finishAndReleaseAll();
+        assertEquals(bulk(100_000), send(channel, echo) + send(channel, "\r\n"));
     }
 
     @Test
@@ -149,7 +275,7 @@ final class RedisConnectionTest {
             var line = Unpooled.buffer();
             random.ints(round % 9, 0, 7).forEach(i -> line.writeByte("\"'\\xf \r".charAt(i)));
             try {
-                new RedisParser().nextCommand(line.writeByte('\n'));
+                new RedisParser(Assertions::fail).nextCommand(line.writeByte('\n'));
                 assertFalse(line.isReadable());
             } catch (ProtocolException e) {
                 assertEquals("unbalanced quotes in request", e.getMessage());
