@@ -50,6 +50,9 @@ public interface ClientSession {
     /// Returns the messages to resend after a timeout or a lost connection.
     List<Host.Sent> askAgain();
 
+    /// Reports, before a request starts, that a server has been silent and may be down.
+    default void suspect(HostName server) {}
+
     /// Handles a message from a server.
     ///
     /// @throws SessionExpiredException if the server has discarded this session

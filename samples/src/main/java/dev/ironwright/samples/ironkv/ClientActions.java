@@ -59,7 +59,10 @@ interface ClientActions {
                         Shard _,
                         Delegate _,
                         KvMessage.BytesRequest _,
-                        KvMessage.BytesReply _ ->
+                        KvMessage.BytesReply _,
+                        KvMessage.Transaction _,
+                        KvMessage.TransactionReply _,
+                        KvMessage.Busy _ ->
                         skip("not for clients");
             };
         }

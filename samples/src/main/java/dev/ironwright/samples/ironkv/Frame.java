@@ -2,5 +2,5 @@ package dev.ironwright.samples.ironkv;
 
 import dev.ironwright.protocols.Message;
 
-/// An IronKV network message: either a numbered payload or an acknowledgement.
-public sealed interface Frame extends Message permits SingleMessage, Ack {}
+/// An IronKV network message: a numbered payload, an acknowledgement or a search for an owner.
+public sealed interface Frame extends Message permits SingleMessage, Ack, Locate, Located {}

@@ -1,6 +1,7 @@
 package dev.ironwright.samples.ironkv;
 
 import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
@@ -15,7 +16,7 @@ import java.util.Optional;
 interface HostActions {
 
     /// A host buffers and acknowledges the next expected message, or handles an
-    /// acknowledgement.
+    /// acknowledgement or a search for a key's owner.
     record ReceivePacket(Bounds bounds) implements Receive<Host, Frame> {
         @Override
         public Outcome<Host> step(Host self, Packet<Frame> in, Local at) {
@@ -29,7 +30,20 @@ interface HostActions {
                 case Ack ack -> to(host.with(Host::sd, self.sd().acknowledged(in.source(), ack)));
                 case SingleMessage message ->
                         receive(host, new Packet<>(in.source(), in.destination(), message));
+                case Locate locate -> locate(host, in.source(), locate, at);
+                case Located _ -> to(host);
             };
+        }
+
+        private Outcome<Host> locate(Host host, HostId client, Locate locate, Local at) {
+            var resent =
+                    to(host).sendAll(
+                                    host.sd().to(client).unAcked().stream()
+                                            .filter(reply -> LargeReplies.isLarge(reply.m()))
+                                            .map(reply -> new Outcome.Send(client, reply))
+                                            .toList());
+            if (!host.owns(at.self(), locate.key())) return resent;
+            return resent.send(client, new Located(locate.round(), host.delegationMap()));
         }
 
         private Outcome<Host> receive(Host host, Packet<SingleMessage> in) {
@@ -89,6 +103,7 @@ interface HostActions {
             if (count != 0) return host;
             return host.sendAll(
                     self.sd().unAcked().stream()
+                            .filter(message -> !LargeReplies.isLarge(message.m()))
                             .map(message -> new Outcome.Send(message.dst(), message))
                             .toList());
         }

@@ -13,8 +13,8 @@ import dev.ironwright.protocols.Setup;
 /// This is IronFleet's IronKV. Each key belongs to exactly one host or is in flight between
 /// two, and a request to the wrong host is redirected. Messages are numbered, acknowledged and
 /// retransmitted, because the network may lose, duplicate, delay and reorder packets.
-@KeyValueService
-@CompatibleCode(current = "a5939104ad4ee086", earlier = "c385d1dfd6adf2c5")
+@KeyValueService(transactions = true)
+@CompatibleCode(current = "0a18c428411be8da", earlier = "c385d1dfd6adf2c5")
 public final class IronKv
         implements Protocol<Bounds>,
                 HostActions,

@@ -32,4 +32,13 @@ public sealed interface KvMessage {
     ///
     /// @param before the key's value before the request; a write reports only its presence
     record BytesReply(Optional<String> before) implements KvMessage {}
+
+    /// Requests the atomic execution of an encoded `KeyValueTransaction`.
+    record Transaction(String text) implements KvMessage {}
+
+    /// Returns the result of a [Transaction].
+    record TransactionReply(String text) implements KvMessage {}
+
+    /// Declines a [Transaction] without executing it, because there is no room for its reply.
+    record Busy() implements KvMessage {}
 }

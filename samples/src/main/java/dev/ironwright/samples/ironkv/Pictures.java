@@ -75,6 +75,8 @@ interface Pictures {
             return text(
                     switch (packet.message()) {
                         case Ack ack -> "ack #" + ack.seqno();
+                        case Locate it -> "locate " + it.key();
+                        case Located _ -> "located";
                         case SingleMessage it -> "#" + it.seqno() + " " + label(it.m());
                     });
         }
@@ -92,7 +94,8 @@ interface Pictures {
             case Redirect it -> "redirect to " + it.host();
             case Shard it -> "move " + it.range() + " to " + it.recipient();
             case Delegate it -> "delegate " + it.range();
-            case BytesRequest _, BytesReply _ -> message.getClass().getSimpleName();
+            case BytesRequest _, BytesReply _, Transaction _, TransactionReply _, Busy _ ->
+                    message.getClass().getSimpleName();
         };
     }
 }

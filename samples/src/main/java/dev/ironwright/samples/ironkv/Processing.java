@@ -1,11 +1,13 @@
 package dev.ironwright.samples.ironkv;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.KeyValueTransaction;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.samples.ironkv.AppRequest.AppGet;
 import dev.ironwright.samples.ironkv.AppRequest.AppSet;
+import dev.ironwright.samples.ironkv.KvMessage.Busy;
 import dev.ironwright.samples.ironkv.KvMessage.BytesReply;
 import dev.ironwright.samples.ironkv.KvMessage.BytesRequest;
 import dev.ironwright.samples.ironkv.KvMessage.Delegate;
@@ -14,6 +16,8 @@ import dev.ironwright.samples.ironkv.KvMessage.Redirect;
 import dev.ironwright.samples.ironkv.KvMessage.Reply;
 import dev.ironwright.samples.ironkv.KvMessage.SetRequest;
 import dev.ironwright.samples.ironkv.KvMessage.Shard;
+import dev.ironwright.samples.ironkv.KvMessage.Transaction;
+import dev.ironwright.samples.ironkv.KvMessage.TransactionReply;
 
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +33,7 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
             case Delegate _, Shard _ -> self.numDelegations() < bounds.maxDelegations() - 2;
             case GetRequest _, SetRequest _, Reply _, Redirect _, BytesRequest _, BytesReply _ ->
                     true;
+            case Transaction _, TransactionReply _, Busy _ -> true;
         };
     }
 
@@ -40,7 +45,8 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
             case Delegate delegate -> List.of(delegate(delegate));
             case Shard shard -> List.of(shard(shard));
             case BytesRequest request -> bytes(request);
-            case Reply _, Redirect _, BytesReply _ -> List.of(ignore());
+            case Transaction request -> transaction(request);
+            case Reply _, Redirect _, BytesReply _, TransactionReply _, Busy _ -> List.of(ignore());
         };
     }
 
@@ -78,6 +84,28 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         return answer(
                 self.with(Host::h, self.h().write(request.key(), request.value())),
                 new BytesReply(before.map(_ -> "")));
+    }
+
+    /// The owner of the first key executes the whole transaction, or none of it.
+    private List<Outcome.Move<Host>> transaction(Transaction request) {
+        var parsed = KeyValueTransaction.parse(request.text());
+        if (parsed.isEmpty()) return List.of(ignore());
+        var keys = parsed.get().keys();
+        int firstSlot = Hashtable.slot(keys.getFirst());
+        if (!self.owns(at.self(), firstSlot)) return redirect(firstSlot);
+        for (var key : keys.subList(1, keys.size())) {
+            if (!self.owns(at.self(), Hashtable.slot(key))) {
+                return answer(self, new TransactionReply(KeyValueTransaction.CROSS_SHARD_REPLY));
+            }
+        }
+        var result = parsed.get().execute(key -> self.h().read(key));
+        var reply = new TransactionReply(result.reply());
+        if (!LargeReplies.hasRoomFor(reply, self.sd())) return answer(self, new Busy());
+        var table = self.h();
+        for (var update : result.updates()) {
+            table = table.write(update.key(), update.value());
+        }
+        return answer(self.with(Host::h, table), reply);
     }
 
     private List<Outcome.Move<Host>> redirect(int key) {

@@ -3,23 +3,25 @@ package dev.ironwright.samples.ironkv;
 import dev.ironwright.protocols.Conversation;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.KeyValueRequest;
+import dev.ironwright.protocols.KeyValueTransaction;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.samples.ironkv.KvMessage.BytesReply;
 import dev.ironwright.samples.ironkv.KvMessage.BytesRequest;
 import dev.ironwright.samples.ironkv.KvMessage.GetRequest;
-import dev.ironwright.samples.ironkv.KvMessage.Redirect;
 import dev.ironwright.samples.ironkv.KvMessage.Reply;
 import dev.ironwright.samples.ironkv.KvMessage.SetRequest;
 import dev.ironwright.samples.ironkv.KvMessage.Shard;
+import dev.ironwright.samples.ironkv.KvMessage.Transaction;
+import dev.ironwright.samples.ironkv.KvMessage.TransactionReply;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The client logic for a running IronKV cluster. It uses the same reliable delivery as the
-/// hosts.
+/// The client logic for a running IronKV cluster. It translates requests and replies, and
+/// leaves their delivery to a [Router].
 ///
-/// It accepts [KeyValueRequest]s, and these text requests with numeric keys:
+/// It accepts [KeyValueTransaction]s, and these text requests with numeric keys:
 ///
 /// | request | effect | response |
 /// |---|---|---|
@@ -28,16 +30,11 @@ import java.util.Optional;
 /// | `move 5 9 host1` | moves keys 5 to 8 to that host | their current owner |
 public final class Visitor implements Conversation<Frame> {
 
-    private final HostId self;
     private final List<HostId> hosts;
+    private Router router;
 
-    /// The host that replied last, which receives the next request.
-    private HostId nearest;
-
-    private SingleDelivery sd = SingleDelivery.EMPTY;
-    private KvMessage question = new GetRequest(0);
-    private boolean waits;
-    private Optional<KeyValueRequest> binary = Optional.empty();
+    /// The pending request, if it is a plain SET or DEL.
+    private Optional<KeyValueRequest> plainWrite = Optional.empty();
 
     /// The range move in progress.
     private Optional<Shard> shard = Optional.empty();
@@ -46,29 +43,41 @@ public final class Visitor implements Conversation<Frame> {
     private Optional<HostId> giver = Optional.empty();
 
     public Visitor(HostId self, List<HostId> hosts) {
-        this.self = self;
         this.hosts = List.copyOf(hosts);
-        this.nearest = hosts.getFirst();
+        this.router = Router.of(self, this.hosts);
     }
 
     @Override
     public List<Packet<Frame>> ask(String request) {
-        binary = KeyValueRequest.parse(request);
-        if (binary.isPresent()) {
-            var it = binary.get();
-            shard = Optional.empty();
-            return begin(new BytesRequest(it.key(), it.writes(), it.value()));
+        shard = Optional.empty();
+        giver = Optional.empty();
+        plainWrite = KeyValueRequest.parse(request).filter(KeyValueRequest::writes);
+        if (plainWrite.isPresent()) {
+            var it = plainWrite.get();
+            return begin(
+                    Hashtable.slot(it.key()), true, new BytesRequest(it.key(), true, it.value()));
+        }
+        var transaction = KeyValueTransaction.parse(request);
+        if (transaction.isPresent()) {
+            var it = transaction.get();
+            return begin(
+                    Hashtable.slot(it.keys().getFirst()), it.writes(), new Transaction(request));
+        }
+        int equals = request.indexOf('=');
+        if (equals >= 0) {
+            int key = number(request.substring(0, equals));
+            return begin(key, true, write(key, request.substring(equals + 1)));
         }
         var words = request.strip().split(" +");
-        shard = words[0].equals("move") ? Optional.of(shard(words)) : Optional.empty();
-        giver = Optional.empty();
-        return begin(shard.isPresent() ? new GetRequest(number(words[1])) : question(request));
+        if (words[0].equals("move")) shard = Optional.of(shard(words));
+        int key = number(shard.isPresent() ? words[1] : request);
+        return begin(key, false, new GetRequest(key));
     }
 
-    private List<Packet<Frame>> begin(KvMessage request) {
-        question = request;
-        waits = true;
-        return List.of(send(nearest, question));
+    private List<Packet<Frame>> begin(int key, boolean writes, KvMessage request) {
+        var packets = new ArrayList<Packet<Frame>>();
+        router = router.start(key, writes, request, packets);
+        return packets;
     }
 
     private Shard shard(String[] words) {
@@ -83,11 +92,7 @@ public final class Visitor implements Conversation<Frame> {
         return new Shard(range, recipient.get());
     }
 
-    private static KvMessage question(String request) {
-        int equals = request.indexOf('=');
-        if (equals < 0) return new GetRequest(number(request));
-        int key = number(request.substring(0, equals));
-        var value = request.substring(equals + 1);
+    private static KvMessage write(int key, String value) {
         if (value.isBlank()) return new SetRequest(key, Optional.empty());
         try {
             return new SetRequest(key, Optional.of(Integer.parseInt(value.strip())));
@@ -105,17 +110,16 @@ public final class Visitor implements Conversation<Frame> {
         }
     }
 
-    private Packet<Frame> send(HostId host, KvMessage message) {
-        var sending = sd.send(host, message, Integer.MAX_VALUE).orElseThrow();
-        sd = sending.sender();
-        return new Packet<>(self, host, sending.message());
+    @Override
+    public List<Packet<Frame>> askAgain() {
+        var packets = new ArrayList<Packet<Frame>>();
+        router = router.retry(packets);
+        return packets;
     }
 
     @Override
-    public List<Packet<Frame>> askAgain() {
-        return sd.unAcked().stream()
-                .map(message -> new Packet<Frame>(self, message.dst(), message))
-                .toList();
+    public void suspect(HostId server) {
+        router = router.suspect(server);
     }
 
     @Override
@@ -125,41 +129,22 @@ public final class Visitor implements Conversation<Frame> {
 
     @Override
     public Heard<Frame> hear(HostId source, Frame frame) {
-        return switch (frame) {
-            case Ack ack -> {
-                sd = sd.acknowledged(source, ack);
-                yield new Heard<>(List.of(), Optional.empty());
-            }
-            case SingleMessage message -> hear(source, message);
-        };
-    }
-
-    private Heard<Frame> hear(HostId source, SingleMessage message) {
         var packets = new ArrayList<Packet<Frame>>();
-        var answer = Optional.<String>empty();
-        boolean isNext = sd.isNext(source, message);
-        if (isNext || sd.isDuplicate(source, message)) {
-            packets.add(new Packet<>(self, source, new Ack(message.seqno())));
+        var request = router.pending();
+        router = router.receive(source, frame, packets);
+        if (request.isEmpty() || router.pending().isPresent()) {
+            return new Heard<>(packets, Optional.empty());
         }
-        if (isNext) {
-            sd = sd.receiving(source);
-            if (waits) {
-                answer = answer(source, message.m(), packets);
-                waits = answer.isEmpty();
-            }
-        }
+        var answer =
+                shard.isPresent()
+                        ? continueMove(source, request.get().key(), packets)
+                        : Optional.of(text(request.get().message(), ((SingleMessage) frame).m()));
+        plainWrite = Optional.empty();
         return new Heard<>(packets, answer);
     }
 
     /// Returns the final response, if there is one yet. Adds follow-up messages to `packets`.
-    private Optional<String> answer(HostId source, KvMessage message, List<Packet<Frame>> packets) {
-        if (message instanceof Redirect redirect) {
-            packets.add(send(redirect.host(), question));
-            return Optional.empty();
-        }
-        if (!(message instanceof Reply || message instanceof BytesReply)) return Optional.empty();
-        nearest = source;
-        if (shard.isEmpty()) return Optional.of(text(message));
+    private Optional<String> continueMove(HostId source, int key, List<Packet<Frame>> packets) {
         var recipient = shard.get().recipient();
         if (source.equals(recipient)) return Optional.of(recipient + " has " + shard.get().range());
         if (giver.equals(Optional.of(source))) {
@@ -171,17 +156,17 @@ public final class Visitor implements Conversation<Frame> {
         }
         // Messages are processed in order, so the next reply shows whether the range has moved.
         giver = Optional.of(source);
-        packets.add(send(source, shard.get()));
-        packets.add(send(source, question));
+        router = router.readAfter(source, shard.get(), key, packets);
         return Optional.empty();
     }
 
-    private String text(KvMessage message) {
+    private String text(KvMessage question, KvMessage message) {
+        if (message instanceof TransactionReply reply) return reply.text();
         if (message instanceof Reply reply) {
             return reply.value().map(String::valueOf).orElse("nothing");
         }
         var before = ((BytesReply) message).before();
-        if (binary.isPresent()) return binary.get().reply(before);
+        if (plainWrite.isPresent()) return plainWrite.get().reply(before);
         return (question instanceof BytesRequest write ? write.value() : before).orElse("nothing");
     }
 }

@@ -15,6 +15,9 @@ public interface Conversation<M extends Message> {
     /// Returns the packets to resend after a timeout or a closed connection.
     List<Packet<M>> askAgain();
 
+    /// Reports, before a request starts, that a server has been silent and may be down.
+    default void suspect(HostId server) {}
+
     /// Handles a message from a server.
     Heard<M> hear(HostId source, M message);
 

@@ -27,6 +27,11 @@ public record ConversationSession<M extends Message>(
     }
 
     @Override
+    public void suspect(HostName server) {
+        conversation.suspect(new HostId(server.role(), server.index()));
+    }
+
+    @Override
     public Heard hear(HostName source, byte[] message) {
         try {
             var from = new HostId(source.role(), source.index());

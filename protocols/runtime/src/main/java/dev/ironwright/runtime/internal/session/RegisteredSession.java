@@ -18,6 +18,11 @@ import java.util.TreeSet;
 /// A server can therefore tell an expired session from a new one, without relying on clocks.
 public final class RegisteredSession implements ClientSession {
 
+    /// Beyond these limits, the messages that earlier requests left for a server are dropped.
+    private static final int MAX_HELD_MESSAGES = 16;
+
+    private static final int MAX_HELD_BYTES = 1 << 16;
+
     private final ClientSession innerSession;
     private final Set<HostName> registeredServers = new TreeSet<>();
 
@@ -42,7 +47,13 @@ public final class RegisteredSession implements ClientSession {
 
     @Override
     public List<Host.Sent> ask(byte[] request) {
+        heldMessages.values().removeIf(RegisteredSession::exceedsLimits);
         return wrapOrRegister(innerSession.ask(request));
+    }
+
+    private static boolean exceedsLimits(List<Host.Sent> messages) {
+        return messages.size() > MAX_HELD_MESSAGES
+                || messages.stream().mapToLong(it -> it.message().length).sum() > MAX_HELD_BYTES;
     }
 
     @Override
@@ -67,6 +78,11 @@ public final class RegisteredSession implements ClientSession {
             }
         }
         return frames;
+    }
+
+    @Override
+    public void suspect(HostName server) {
+        innerSession.suspect(server);
     }
 
     @Override

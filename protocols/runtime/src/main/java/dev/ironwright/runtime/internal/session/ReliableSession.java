@@ -14,6 +14,9 @@ import java.util.Optional;
 /// The client's side of exactly-once delivery. [SessionHost] is the server's side.
 public final class ReliableSession implements ClientSession {
 
+    /// A message of this size is acknowledged at once, so that its server can discard it.
+    private static final int LARGE_MESSAGE_BYTES = 1 << 14;
+
     private final ClientSession innerSession;
     private final List<HostName> servers;
     private final Map<HostName, SessionChannel> channels = new HashMap<>();
@@ -82,6 +85,11 @@ public final class ReliableSession implements ClientSession {
     }
 
     @Override
+    public void suspect(HostName server) {
+        innerSession.suspect(server);
+    }
+
+    @Override
     public Heard hear(HostName source, byte[] frameBytes) {
         var frame = SessionFrame.read(frameBytes);
         var channel = channelTo(source);
@@ -90,7 +98,7 @@ public final class ReliableSession implements ClientSession {
         }
         boolean isNewMessage = channel.isNewMessage(frame);
         var outgoingFrames = new ArrayList<Host.Sent>();
-        if (channel.recordReceived(frame)) {
+        if (channel.recordReceived(frame) || frame.message().length >= LARGE_MESSAGE_BYTES) {
             outgoingFrames.add(new Host.Sent(source, channel.controlFrame(SessionFrame.ACK_FRAME)));
         }
         if (!isNewMessage) {
@@ -101,6 +109,9 @@ public final class ReliableSession implements ClientSession {
             channels.values().forEach(SessionChannel::cancelRetransmissions);
         }
         reaction.next().forEach(message -> outgoingFrames.add(toSequencedFrame(message)));
+        if (reaction.answer().isPresent()) {
+            sentMessages.clear();
+        }
         return new Heard(reaction.answer(), outgoingFrames);
     }
 

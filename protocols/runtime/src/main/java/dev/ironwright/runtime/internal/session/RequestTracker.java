@@ -7,8 +7,10 @@ import dev.ironwright.runtime.HostName;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,11 +28,16 @@ public final class RequestTracker {
     private static final long MAX_TRANSFER_NANOS = 30_000_000_000L;
     private static final int MAX_TRANSFER_TIME_FACTOR = 64;
 
+    /// A server that has sent this session nothing for so long may be down.
+    private static final long SILENCE_NANOS = 500_000_000;
+
     private final ClientSession session;
     private final Predicate<Host.Sent> messageSender;
     private final List<HostName> recipients = new ArrayList<>();
     private final List<Host.Sent> unsentMessages = new ArrayList<>();
     private final Set<HostName> contactedServers = new HashSet<>();
+    private final Map<HostName, Long> lastHeardNanos = new HashMap<>();
+    private boolean hasLostConnection;
     private @Nullable CompletableFuture<byte[]> response;
     private long backoffNanos;
 
@@ -55,6 +62,11 @@ public final class RequestTracker {
         transferAllowanceNanos = pendingRequest.request().length * TRANSFER_NANOS_PER_BYTE;
         maxTransferAllowanceNanos =
                 Math.min(MAX_TRANSFER_TIME_FACTOR * transferAllowanceNanos, MAX_TRANSFER_NANOS);
+        lastHeardNanos.forEach((server, heardAtNanos) -> {
+            if (nowNanos - heardAtNanos > SILENCE_NANOS) {
+                session.suspect(server);
+            }
+        });
         try {
             startAttempt(session.ask(pendingRequest.request()), nowNanos);
             return true;
@@ -112,6 +124,11 @@ public final class RequestTracker {
         }
     }
 
+    /// Returns whether the connection to a server that knows this session has ever closed.
+    boolean hasLostConnection() {
+        return hasLostConnection;
+    }
+
     ClientSession session() {
         return session;
     }
@@ -142,6 +159,7 @@ public final class RequestTracker {
 
     /// Retransmits the request if it or its response may have been lost with the connection.
     public void onDisconnected(HostName server, long nowNanos) {
+        hasLostConnection |= contactedServers.contains(server);
         if (isAwaitingResponse() && recipients.contains(server)) {
             retransmit(nowNanos);
         }
@@ -151,7 +169,8 @@ public final class RequestTracker {
     ///
     /// @return a task that completes the request, or null if this was not its response; the
     ///     session can be reused before the task runs
-    @Nullable Runnable receive(HostName server, byte[] message) {
+    @Nullable Runnable receive(HostName server, byte[] message, long nowNanos) {
+        lastHeardNanos.put(server, nowNanos);
         var reaction = session.hear(server, message);
         if (!isRequestAbandoned() || reaction.answer().isPresent()) {
             transmitAll(reaction.next());
@@ -161,6 +180,7 @@ public final class RequestTracker {
             return null;
         }
         response = null;
+        unsentMessages.clear();
         var responseBytes = reaction.answer().get();
         return () -> responseFuture.complete(responseBytes);
     }

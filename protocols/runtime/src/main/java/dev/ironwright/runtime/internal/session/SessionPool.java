@@ -36,6 +36,12 @@ public final class SessionPool implements ServerConnections.Listener {
     /// The most recently used session, which is last, is the most likely to know the leader.
     private final Deque<RequestTracker> idleTrackers = new ArrayDeque<>();
 
+    /// A server retains a session, with its replies, for as long as this pool is connected,
+    /// unless it receives the session's end.
+    private final List<SessionEnd> unsentEnds = new ArrayList<>();
+
+    private record SessionEnd(HostName session, HostName server) {}
+
     private @Nullable ClientSession abandonedSession;
     private int openSessionCount;
 
@@ -115,6 +121,7 @@ public final class SessionPool implements ServerConnections.Listener {
 
     /// Retransmits late requests and ends the sessions of abandoned ones.
     public void tick(long nowNanos) {
+        unsentEnds.removeIf(this::send);
         for (var tracker : openTrackers()) {
             if (tracker.isRequestAbandoned()) {
                 abandonedSession = tracker.session();
@@ -132,12 +139,22 @@ public final class SessionPool implements ServerConnections.Listener {
         openSessionCount--;
         if (hostCode.expiresSessions()) {
             for (var server : tracker.contactedServers()) {
-                connections.send(
-                        connections.session(sessionIndex),
-                        server,
-                        SessionEnvelope.END.emptyFrame());
+                var end = new SessionEnd(connections.session(sessionIndex), server);
+                if (!send(end)) {
+                    unsentEnds.add(end);
+                }
             }
         }
+    }
+
+    private boolean send(SessionEnd end) {
+        return connections.send(end.session(), end.server(), SessionEnvelope.END.emptyFrame());
+    }
+
+    /// After a lost connection, a session may expire, which would fail its next request, and
+    /// its routes may lead to a server that is down.
+    private boolean isUnusable(RequestTracker tracker) {
+        return tracker.hasLostConnection() && hostCode.expiresSessions();
     }
 
     public void close() {
@@ -150,14 +167,6 @@ public final class SessionPool implements ServerConnections.Listener {
 
     @Override
     public void connected(HostName server) {
-        if (hostCode.expiresSessions()) {
-            // Idle sessions with this server may have expired, which would fail their next
-            // requests.
-            idleTrackers.stream()
-                    .filter(openTracker -> openTracker.contactedServers().contains(server))
-                    .toList()
-                    .forEach(this::endSession);
-        }
         openTrackers().forEach(tracker -> tracker.onConnected(server));
         onSessionAvailable.run();
     }
@@ -166,6 +175,7 @@ public final class SessionPool implements ServerConnections.Listener {
     public void disconnected(HostName server) {
         long nowNanos = System.nanoTime();
         openTrackers().forEach(tracker -> tracker.onDisconnected(server, nowNanos));
+        idleTrackers.stream().filter(this::isUnusable).toList().forEach(this::endSession);
     }
 
     @Override
@@ -188,9 +198,13 @@ public final class SessionPool implements ServerConnections.Listener {
     }
 
     private boolean deliverReply(RequestTracker tracker, HostName server, byte[] message) {
-        var completionTask = tracker.receive(server, message);
+        var completionTask = tracker.receive(server, message, System.nanoTime());
         if (completionTask != null) {
-            idleTrackers.add(tracker);
+            if (isUnusable(tracker)) {
+                endSession(tracker);
+            } else {
+                idleTrackers.add(tracker);
+            }
             onSessionAvailable.run();
             completionTask.run();
         }

@@ -1,0 +1,34 @@
+package dev.ironwright.samples.ironkv;
+
+import dev.ironwright.samples.ironkv.KvMessage.TransactionReply;
+
+/// Limits the large replies that a host retains until their clients acknowledge them.
+///
+/// They are resent only on request, because a transfer can outlast the retransmission period.
+final class LargeReplies {
+
+    private static final int MIN_CHARS = 1 << 14;
+    private static final int MAX_TOTAL_CHARS = 1 << 25;
+
+    private LargeReplies() {}
+
+    static boolean isLarge(KvMessage message) {
+        return size(message) > 0;
+    }
+
+    /// Returns whether the host can retain this reply too.
+    static boolean hasRoomFor(KvMessage reply, SingleDelivery sd) {
+        if (!isLarge(reply)) return true;
+        long total = size(reply);
+        for (var retained : sd.unAcked()) {
+            total += size(retained.m());
+        }
+        return total <= MAX_TOTAL_CHARS;
+    }
+
+    private static int size(KvMessage message) {
+        return message instanceof TransactionReply(var text) && text.length() >= MIN_CHARS
+                ? text.length()
+                : 0;
+    }
+}
