@@ -47,6 +47,19 @@ public record Acceptor(
         return promising(proposal.bal()).with(Acceptor::votes, next).forgettingVotesBefore(point);
     }
 
+    /// Returns whether the log has room for a batch in slot `opn`. Later slots do not count,
+    /// because they cannot be truncated before this one is decided.
+    boolean hasRoomFor(RequestBatch batch, long opn, Parameters parameters) {
+        long limit = parameters.maxLogBytes();
+        // The number of slots already bounds small batches, which saves a scan of the log.
+        if (limit == 0 || batch.bytes() <= limit / parameters.maxLogLength()) return true;
+        long total = 0;
+        for (var vote : votes.entrySet()) {
+            if (vote.getKey() < opn) total += vote.getValue().maxVal().bytes();
+        }
+        return total < limit;
+    }
+
     /// Discards the votes for slots before `opn`.
     Acceptor truncateLog(long opn) {
         return opn <= logTruncationPoint ? this : forgettingVotesBefore(opn);

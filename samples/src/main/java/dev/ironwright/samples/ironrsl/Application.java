@@ -1,10 +1,11 @@
 package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.HostId;
-import dev.ironwright.protocols.KeyValueRequest;
+import dev.ironwright.protocols.KeyValueTransaction;
 import dev.ironwright.protocols.SessionTable;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The state machines that can be replicated.
@@ -27,6 +28,25 @@ public enum Application {
             var handled = handle(request.request());
             var reply = new Reply(request.client(), request.seqno(), handled.reply());
             return new Answered(handled.state(), reply);
+        }
+
+        /// Returns true if the request is known to leave every state unchanged.
+        default boolean isRead(String request) {
+            return false;
+        }
+
+        /// Returns the reply to a retry, given the stored reply to the client's newest request.
+        ///
+        /// A read whose reply was discarded runs again. That is linearizable even on a lagging
+        /// replica, because this state includes the read's slot.
+        default Reply replyToRetry(Request retry, Reply stored) {
+            if (!stored.isDiscarded()) return stored;
+            // The retry of an older request must not fail the newest one.
+            var text =
+                    retry.seqno() == stored.seqno() && isRead(retry.request())
+                            ? handle(retry.request()).reply()
+                            : SessionTable.discardedReply(retry.seqno());
+            return new Reply(retry.client(), retry.seqno(), text);
         }
 
         /// The reply to the newest request of a client, if the state remembers it.
@@ -58,7 +78,7 @@ public enum Application {
 
         @Override
         public Handled handle(String request) {
-            var binary = KeyValueRequest.parse(request);
+            var binary = KeyValueTransaction.parse(request);
             if (binary.isPresent()) return execute(binary.get());
             int equals = request.indexOf('=');
             var key = equals < 0 ? request : request.substring(0, equals);
@@ -68,16 +88,22 @@ public enum Application {
             return new Handled(new KeyValue(next), reply);
         }
 
-        private Handled execute(KeyValueRequest request) {
-            var key = request.key();
-            var reply = request.reply(Optional.ofNullable(values.get(key)));
-            if (!request.writes()) return new Handled(this, reply);
-            var map = Persistent.copyOf(values);
-            var next =
-                    request.value().isPresent()
-                            ? map.plus(key, request.value().get())
-                            : map.minus(key);
-            return new Handled(new KeyValue(next), reply);
+        private Handled execute(KeyValueTransaction transaction) {
+            var result = transaction.execute(values);
+            var next = Persistent.copyOf(values);
+            for (var update : result.updates()) {
+                next =
+                        update.value().isPresent()
+                                ? next.plus(update.key(), update.value().get())
+                                : next.minus(update.key());
+            }
+            return new Handled(new KeyValue(next), result.reply());
+        }
+
+        @Override
+        public boolean isRead(String request) {
+            var binary = KeyValueTransaction.parse(request);
+            return binary.isPresent() ? !binary.get().writes() : request.indexOf('=') < 0;
         }
     }
 
@@ -149,6 +175,11 @@ public enum Application {
             return new Answered(remembering(answered.state(), answered.reply()), answered.reply());
         }
 
+        @Override
+        public boolean isRead(String request) {
+            return app.isRead(request);
+        }
+
         private Once remembering(State next, Reply reply) {
             boolean full = latest.size() == clients && !latest.containsKey(reply.client());
             return full
@@ -194,12 +225,25 @@ public enum Application {
                     return new Answered(this, new Reply(client, request.seqno(), rejection.get()));
                 }
             } else if (request.seqno() <= known.seqno()) {
-                return new Answered(this, known);
+                return new Answered(this, replyToRetry(request, known));
             }
             var result = app.answer(request);
-            var next = Persistent.copyOf(replies).plus(client, result.reply());
+            var reply = result.reply();
+            boolean isLongRead =
+                    SessionTable.isDiscardable(reply.seqno(), reply.reply())
+                            && isRead(request.request());
+            var next =
+                    Persistent.copyOf(replies).plus(client, isLongRead ? reply.discarded() : reply);
+            for (var other : table(next).repliesToDiscard(client, Reply::reply)) {
+                next = next.plus(other, Objects.requireNonNull(next.get(other)).discarded());
+            }
             if (known == null) next = next.minusAll(table(next).evictions());
-            return new Answered(new Sessions(result.state(), capacity, next), result.reply());
+            return new Answered(new Sessions(result.state(), capacity, next), reply);
+        }
+
+        @Override
+        public boolean isRead(String request) {
+            return app.isRead(request);
         }
 
         private SessionTable<Reply> table(Map<HostId, Reply> sessions) {

@@ -103,6 +103,26 @@ public record Election(
         return false;
     }
 
+    /// Returns whether a request is already pending or the pending ones leave room for it.
+    boolean hasRoomFor(Request request, Parameters parameters) {
+        long limit = parameters.maxQueueBytes();
+        long count = (long) requestsReceivedThisEpoch.size() + requestsReceivedPrevEpochs.size();
+        // Small requests in a short queue need no scan. They add up to a fraction of the limit.
+        return limit == 0
+                || count * request.bytes() < limit / 32
+                || Request.totalBytes(pendingRequests()) < limit
+                || hasReceived(request);
+    }
+
+    /// Drops the pending requests that a transferred state has already executed.
+    Election reflectTransferredState(Executor executor) {
+        var executed =
+                filter(
+                        pendingRequests(),
+                        each -> executor.answerTo(each.client(), each.seqno()).isPresent());
+        return reflectExecutedRequestBatch(new RequestBatch(executed));
+    }
+
     Election reflectReceivedRequest(Request request, Parameters parameters) {
         if (hasReceived(request)) return this;
         var next = append(requestsReceivedThisEpoch, request);

@@ -16,9 +16,9 @@ import java.util.stream.LongStream;
 /// Practical Distributed Systems Correct" (SOSP 2015): MultiPaxos with batching, log truncation,
 /// state transfer, a reply cache, and view changes whose timeouts adapt. This is its protocol layer
 /// as it stands in the Ironclad repository of 2023, with IronFleet's names.
-@KeyValueService(when = "application=key_value")
+@KeyValueService(when = "application=key_value", transactions = true)
 @Replicated(Replacement.class)
-@CompatibleCode(current = "d32da06b49d7d473", earlier = "e7d63a37603bcf96")
+@CompatibleCode(current = "a718d8564fd916f8", earlier = "e7d63a37603bcf96")
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
                 SchedulerActions,

@@ -65,4 +65,16 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
     Learner forgetOperationsBefore(long opn) {
         return new Learner(maxBallotSeen, Persistent.from(opn, unexecutedLearnerState));
     }
+
+    /// Limits the size of the batches before `opn` by dropping the oldest, which a state transfer
+    /// then replaces. 0 means no limit.
+    Learner limitedBefore(long opn, long maxBytes) {
+        if (maxBytes == 0) return this;
+        long total = 0;
+        for (var slot : Persistent.copyOf(unexecutedLearnerState).descendingMap().entrySet()) {
+            if (slot.getKey() < opn) total += slot.getValue().candidateLearnedValue().bytes();
+            if (total > maxBytes) return forgetOperationsBefore(slot.getKey());
+        }
+        return this;
+    }
 }

@@ -21,7 +21,8 @@ public interface MessageHandlers {
         private Outcome<Replica> process(Replica self, Packet<MessageRequest> in) {
             var cached = self.executor().answerTo(in.source(), in.message().seqno());
             if (cached.isEmpty()) return skip("remembers no reply to this request");
-            var reply = cached.get();
+            var retry = new Request(in.source(), in.message().seqno(), in.message().request());
+            var reply = self.executor().app().replyToRetry(retry, cached.get());
             return to(self).send(reply.client(), new MessageReply(reply.seqno(), reply.reply()));
         }
     }
@@ -39,6 +40,7 @@ public interface MessageHandlers {
             if (message.request().length() > parameters.maxRequestSize()) {
                 return skip("is too long");
             }
+            if (!self.election().hasRoomFor(request, parameters)) return skip("the queue is full");
             var before = self.proposer();
             var next = before.receiving(request, parameters);
             boolean queued = next.requestQueue().size() > before.requestQueue().size();
@@ -185,7 +187,9 @@ public interface MessageHandlers {
             var c = Constants.of(at, parameters);
             if (!c.isReplica(in.source())) return skip("is not from a replica");
             if (in.message().opn() <= self.executor().opsComplete()) return skip("is as far");
-            return to(self.adopting(in.message()));
+            var next = self.adopting(in.message());
+            if (!parameters.catchesUpQuietly()) return to(next);
+            return to(next.withElection(next.election().reflectTransferredState(next.executor())));
         }
     }
 
@@ -206,8 +210,17 @@ public interface MessageHandlers {
             if (self.misses(in.message(), parameters.catchesUpWithVotes() ? c.quorum() : 1)
                     && parameters.asksForState(sender, c.replicas().size(), clock)) {
                 var ballot = Ballot.later(in.message().bal(), self.learner().maxBallotSeen());
-                return to(next).send(
-                                in.source(), new AppStateRequest(ballot, in.message().opnCkpt()));
+                var request = new AppStateRequest(ballot, in.message().opnCkpt());
+                if (!parameters.catchesUpQuietly()) return to(next).send(in.source(), request);
+                // Queued heartbeats arrive in a burst, and each request costs a copy of the state.
+                // Sending the next heartbeat early records this request in the heartbeat timer.
+                long due = parameters.boundedSum(clock, parameters.heartbeatPeriod());
+                if (self.nextHeartbeatTime() <= due) {
+                    long later = parameters.boundedSum(due, parameters.heartbeatPeriod());
+                    return to(next.with(Replica::nextHeartbeatTime, later))
+                            .send(in.source(), request)
+                            .broadcast(c.replicas(), next.heartbeat(at.index()));
+                }
             }
             if (next.equals(self)) return skip("says nothing new");
             return to(next);

@@ -30,6 +30,11 @@ import java.util.function.Supplier;
 ///   in IronFleet, a request may execute twice
 /// @param restsWhenIdle whether the view timeout is suspended while no request is pending
 /// @param catchesUpWithVotes whether `catchesUp` also applies if only some votes were missed
+/// @param maxBatchBytes the size limit of a batch of several requests; 0 for none
+/// @param maxLogBytes the log size at which a leader stops proposing large batches; 0 for none
+/// @param maxQueueBytes the size of pending requests at which new ones are ignored; 0 for none
+/// @param catchesUpQuietly whether a lagging replica sends one state request at a time, and does
+///   not suspect the leader because of requests that others have executed
 public record Parameters(
         @Default("free") Scheduling scheduler,
         @Default("counter") Application application,
@@ -46,7 +51,15 @@ public record Parameters(
         @Default("1") @Running("30") @Range(min = 1) @Tuning int catchUpPause,
         @Default("0") @Running("100000") @Range(min = 0) int rememberedClients,
         @Default("false") @Running("true") boolean restsWhenIdle,
-        @Default("false") @Running(value = "true", before = "false") boolean catchesUpWithVotes) {
+        @Default("false") @Running(value = "true", before = "false") boolean catchesUpWithVotes,
+        @Default("0") @Running(value = "1048576", before = "0") @Range(min = 0) @Tuning
+                int maxBatchBytes,
+        @Default("0") @Running(value = "33554432", before = "0") @Range(min = 0) @Tuning
+                int maxLogBytes,
+        @Default("0") @Running(value = "33554432", before = "0") @Range(min = 0) @Tuning
+                int maxQueueBytes,
+        @Default("false") @Running(value = "true", before = "false") @Tuning
+                boolean catchesUpQuietly) {
 
     public Parameters {
         if (maxIntegerVal <= maxLogLength) {
@@ -71,6 +84,12 @@ public record Parameters(
         return requestsReceived.size() <= maxIntegerVal
                 ? requestsReceived
                 : requestsReceived.stream().limit(maxIntegerVal).toList();
+    }
+
+    /// Returns the size limit of the votes that a lagging replica collects during a state
+    /// transfer, or 0 if it could not recover from dropping them.
+    long maxLaggingBytes() {
+        return catchesUp ? 4L * maxLogBytes : 0;
     }
 
     /// True when it is this replica's turn to be asked for its state.

@@ -160,8 +160,8 @@ public record Proposer(
         return with(Proposer::nextOperationNumberToPropose, nextOperationNumberToPropose + 1);
     }
 
-    Proposer nominatingNewValue(long clock, Parameters parameters) {
-        var left = requestQueue.stream().skip(parameters.maxBatchSize()).toList();
+    Proposer nominatingNewValue(RequestBatch batch, long clock, Parameters parameters) {
+        var left = requestQueue.stream().skip(batch.requests().size()).toList();
         var timer =
                 left.isEmpty()
                         ? Optional.<Long>empty()

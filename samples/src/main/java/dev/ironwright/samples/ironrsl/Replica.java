@@ -57,11 +57,16 @@ public record Replica(
     boolean misses(Heartbeat heartbeat, int votes) {
         long next = executor.opsComplete();
         return next < heartbeat.opnCkpt()
-                && next < acceptor.logTruncationPoint()
+                && isBehindTheLog()
                 && executor.nextOpToExecute().isEmpty()
                 && learner.tuple(next)
                         .filter(tuple -> tuple.received2bMessageSenders().size() >= votes)
                         .isEmpty();
+    }
+
+    /// Returns true if a quorum has executed a slot that this replica has not.
+    boolean isBehindTheLog() {
+        return executor.opsComplete() < acceptor.logTruncationPoint();
     }
 
     /// A batch was executed: its slot and its requests need no more attention.

@@ -86,8 +86,13 @@ public interface SchedulerActions {
             var old = proposer.existingProposal();
             if (old.isPresent()) return propose(self, proposer.advancingSlot(), old.get(), c);
             if (proposer.existVotesAfterNextSlot() || proposer.batchIsDue(clock, parameters)) {
-                var next = proposer.nominatingNewValue(clock, parameters);
-                return propose(self, next, proposer.nextBatch(parameters), c);
+                var batch = proposer.nextBatch(parameters).limitedTo(parameters.maxBatchBytes());
+                if (!self.acceptor()
+                        .hasRoomFor(batch, proposer.nextOperationNumberToPropose(), parameters)) {
+                    return skip("the log has reached its byte limit");
+                }
+                return propose(
+                        self, proposer.nominatingNewValue(batch, clock, parameters), batch, c);
             }
             if (!proposer.needsTimer()) return skip("no request waits, or it may wait longer");
             return to(self.with(Replica::proposer, proposer.startingTimer(clock, parameters)));
@@ -114,7 +119,10 @@ public interface SchedulerActions {
             var c = Constants.of(at, parameters);
             long opn = self.acceptor().nthHighestCheckpoint(c.quorum());
             if (opn <= self.acceptor().logTruncationPoint()) return skip("nothing to forget");
-            return to(self.with(Replica::acceptor, self.acceptor().truncateLog(opn)));
+            var learner = self.learner().limitedBefore(opn, parameters.maxLaggingBytes());
+            return to(
+                    self.with(Replica::acceptor, self.acceptor().truncateLog(opn))
+                            .with(Replica::learner, learner));
         }
     }
 
@@ -187,6 +195,9 @@ public interface SchedulerActions {
             if (clock < election.epochEndTime()) return skip("the epoch is not over");
             if (parameters.restsWhenIdle() && election.pendingRequests().isEmpty()) {
                 return skip("no request waits");
+            }
+            if (parameters.catchesUp() && parameters.catchesUpQuietly() && self.isBehindTheLog()) {
+                return skip("is catching up");
             }
             return election.requestsReceivedPrevEpochs().isEmpty()
                     ? to(self.withElection(election.startingAnew(clock, parameters)))
