@@ -41,6 +41,7 @@ public final class Client implements AutoCloseable {
     private static final int DEFAULT_MAX_IN_FLIGHT = 256;
 
     private static final int MAX_QUEUED_REQUESTS = 1 << 16;
+    private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     /// The maximum request size, leaving room for the protocol's headers.
     private static final int MAX_REQUEST_BYTES = TcpTransport.MAX_CLIENT_FRAME_BYTES - (1 << 10);
@@ -64,6 +65,7 @@ public final class Client implements AutoCloseable {
     private final Queue<PendingRequest> queuedRequests = new ArrayDeque<>();
     private final Queue<PendingRequest> submittedRequests = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
+    private long queuedBytes;
     private volatile boolean isClosed;
 
     private Client(
@@ -226,31 +228,39 @@ public final class Client implements AutoCloseable {
     }
 
     private void enqueue(PendingRequest pendingRequest) {
-        if (queuedRequests.size() >= MAX_QUEUED_REQUESTS) {
+        if (isQueueFull()) {
             queuedRequests.removeIf(queuedRequest -> queuedRequest.response().isDone());
+            queuedBytes = queuedRequests.stream().mapToLong(each -> each.request().length).sum();
         }
         if (isClosed) {
             pendingRequest.response().completeExceptionally(closedError());
-        } else if (queuedRequests.size() >= MAX_QUEUED_REQUESTS) {
+        } else if (isQueueFull()) {
             pendingRequest
                     .response()
                     .completeExceptionally(
                             new RejectedExecutionException(
                                     "too many requests are queued; keep their number below "
-                                            + MAX_QUEUED_REQUESTS));
+                                            + MAX_QUEUED_REQUESTS
+                                            + " and their size below a quarter of the heap"));
         } else {
             queuedRequests.add(pendingRequest);
+            queuedBytes += pendingRequest.request().length;
             dispatchQueuedRequests();
         }
+    }
+
+    private boolean isQueueFull() {
+        return queuedRequests.size() >= MAX_QUEUED_REQUESTS || queuedBytes >= MAX_QUEUED_BYTES;
     }
 
     private void dispatchQueuedRequests() {
         while (!isClosed
                 && !queuedRequests.isEmpty()
                 && sessionPool.connections().isAnyConnected()
-                && inFlightCount() < maxInFlight) {
+                && inFlightCount() < maxInFlight
+                && sessionPool.connections().window().hasRoom(inFlightCount())) {
             if (queuedRequests.element().response().isDone()) {
-                queuedRequests.remove();
+                queuedBytes -= queuedRequests.remove().request().length;
             } else if (sessionPool.isExhausted()) {
                 drainingPools.add(sessionPool);
                 var newConnections = sessionPool.connections().withNewSessionNames();
@@ -262,7 +272,10 @@ public final class Client implements AutoCloseable {
                                 this::dispatchQueuedRequests);
                 newConnections.start(sessionPool);
             } else {
-                sessionPool.startRequest(queuedRequests.remove());
+                var next = queuedRequests.remove();
+                queuedBytes -= next.request().length;
+                sessionPool.connections().window().onMessage(next.request().length);
+                sessionPool.startRequest(next);
             }
         }
     }
@@ -277,6 +290,7 @@ public final class Client implements AutoCloseable {
 
     private void tick() {
         long nowNanos = System.nanoTime();
+        sessionPool.connections().window().tick();
         sessionPool.tick(nowNanos);
         for (var oldPool : List.copyOf(drainingPools)) {
             oldPool.tick(nowNanos);

@@ -12,6 +12,7 @@ import dev.ironwright.runtime.internal.host.HostClock;
 import dev.ironwright.runtime.internal.host.ReliablePeerLink;
 import dev.ironwright.runtime.internal.host.RequestBatching;
 import dev.ironwright.runtime.internal.host.RetransmissionTimeout;
+import dev.ironwright.runtime.internal.host.RetryFilter;
 import dev.ironwright.runtime.internal.host.SessionExpiry;
 import dev.ironwright.runtime.internal.host.Snapshots;
 import dev.ironwright.runtime.internal.session.SessionHost;
@@ -43,7 +44,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// Buffered journal records are written at this size even if no output depends on them.
     private static final int FLUSH_THRESHOLD_BYTES = 1 << 20;
 
-    /// The host stalls when this many bytes are buffered behind a write in progress.
+    /// The host stalls when this many bytes of records and replies wait for a write in progress.
     private static final int MAX_UNWRITTEN_BYTES = 1 << 24;
 
     private final DurableHost host;
@@ -61,11 +62,13 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final RequestBatching requestBatching = new RequestBatching();
     private @Nullable CompletableFuture<?> pendingWrite;
     private long writeStartNanos;
+    private long pendingReplyBytes;
 
     /// The snapshot to start when the current write completes.
     private @Nullable Supplier<byte[]> pendingSnapshot;
 
     private final HostClock clock = new HostClock();
+    private final RetryFilter retryFilter;
     private final SessionExpiry sessionExpiry;
 
     private boolean isPaused;
@@ -85,6 +88,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         this.counters = counters;
         toleratesLoss = setup.code().toleratesLoss();
 
+        retryFilter = new RetryFilter(transport::hasQueuedReply);
         sessionExpiry = new SessionExpiry(host, transport);
         hostTurn = new HostActionRunner(host, setup.code(), options, counters);
         for (var peer : host.peers()) {
@@ -178,7 +182,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
         counters.add(Count.TURNS);
         host.advanceClock(clock.elapsedMillis(host.timeMillis, nowMillis));
         finishWriteIfDone();
-        if (pendingWrite != null && host.journalBuffer().sizeBytes() > MAX_UNWRITTEN_BYTES) {
+        if (pendingWrite != null
+                && host.journalBuffer().sizeBytes() + pendingReplyBytes > MAX_UNWRITTEN_BYTES) {
             return TICK_MILLIS;
         }
         boolean hasMoreWork = deliverAndAct();
@@ -204,7 +209,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// the host has more work to do.
     private boolean deliverAndAct() {
         long sentCountBefore = host.sentMessageCount;
-        int replyCountBefore = host.pendingReplyCount();
+        int replyCountBefore = host.pendingReplies().size();
         boolean didDeliverServerFrames = deliverServerFrames();
         if (isPaused) {
             host.routeOutput();
@@ -215,9 +220,14 @@ public final class HostLoop implements Transport.Listener, Closeable {
                 requestBatching.remainingDelayMillis(clientFrameQueue.size(), host.timeMillis) == 0
                         && deliverClientPackets();
         boolean hasMoreWork = hostTurn.runUntilIdle(didDeliverServerFrames || didDeliverRequests);
+        var replies = host.pendingReplies();
+        for (var reply : replies.subList(replyCountBefore, replies.size())) {
+            pendingReplyBytes += reply.message().length;
+            retryFilter.onReply(reply.to(), reply.message().length);
+        }
         requestBatching.onTurnEnded(
                 didDeliverRequests && host.sentMessageCount > sentCountBefore,
-                host.pendingReplyCount() > replyCountBefore,
+                replies.size() > replyCountBefore,
                 host.timeMillis);
         return hasMoreWork;
     }
@@ -250,7 +260,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
                 deliveredCount < options.packetsPerTurn() && !clientFrameQueue.isEmpty();
                 deliveredCount++) {
             var frame = clientFrameQueue.remove();
-            if (host.receive(frame.source(), frame.bytes()) == Host.Reception.MALFORMED) {
+            if (!retryFilter.admits(frame.source(), frame.bytes(), host.timeMillis)) {
+                counters.add(Count.CLIENT_PACKETS_DROPPED);
+            } else if (host.receive(frame.source(), frame.bytes()) == Host.Reception.MALFORMED) {
                 counters.add(Count.MALFORMED);
             }
         }
@@ -308,6 +320,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     private void journalAndSendOutput() throws IOException {
         var replies = host.takeReplies();
+        pendingReplyBytes = 0;
         replies.removeIf(
                 reply -> !transport.isAwaitedBy(reply.to())); // Asked again, it answers again.
         boolean hasOutput = !replies.isEmpty();

@@ -37,6 +37,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
     private boolean isFlushScheduled;
     private final List<Dialer> dialers = new ArrayList<>();
     private boolean isRetired;
+    private final RequestWindow window = new RequestWindow();
 
     /// Receives a client's connection events and messages, on the I/O thread.
     public interface Listener {
@@ -166,6 +167,10 @@ public final class ServerConnections implements Executor, AutoCloseable {
         }
     }
 
+    RequestWindow window() {
+        return window;
+    }
+
     Endpoint endpoint() {
         return endpoint;
     }
@@ -241,6 +246,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
                         "%s sent a reply addressed to another client".formatted(server));
             }
             var sessionName = new HostName(ConnectionRegistry.CLIENT_ROLE, clientNumber);
+            window.onMessage(frame.length);
             connection.recordReply(listener.received(server, sessionName, frame));
         }
 

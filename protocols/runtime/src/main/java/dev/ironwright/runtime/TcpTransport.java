@@ -7,6 +7,7 @@ import dev.ironwright.runtime.internal.net.Dialer;
 import dev.ironwright.runtime.internal.net.Endpoint;
 import dev.ironwright.runtime.internal.net.Greeting;
 import dev.ironwright.runtime.internal.net.PeerRejectedException;
+import dev.ironwright.runtime.internal.net.ReplyBacklog;
 import dev.ironwright.runtime.internal.net.Tls;
 import dev.ironwright.runtime.internal.net.UdpFrameChannel;
 
@@ -40,6 +41,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     static final int MAX_CLIENT_FRAME_BYTES = 1 << 24;
     private static final int SEND_QUEUE_BYTES = 1 << 26;
+    private static final int TOTAL_REPLY_BYTES = 1 << 28;
     private static final int MAX_CONNECTIONS = 10_000;
     private static final int IDLE_TICK_MILLIS = 10;
 
@@ -55,6 +57,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final Optional<UdpFrameChannel> datagrams;
     private final List<Connection> unflushedConnections = new ArrayList<>();
     private final Map<HostName, String> errorsByServer = new TreeMap<>();
+    private final ReplyBacklog replyBacklog = new ReplyBacklog(SEND_QUEUE_BYTES, TOTAL_REPLY_BYTES);
     private @Nullable Runner runner;
     private @Nullable AdminService adminService;
     private boolean isTurnScheduled;
@@ -148,7 +151,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     private Connection accept(Channel channel) {
-        var connection = new Connection(channel, new ConnectionHandler(null), SEND_QUEUE_BYTES);
+        var connection = new Connection(channel, new ConnectionHandler(null), TOTAL_REPLY_BYTES);
         if (endpoint.connectionCount() >= MAX_CONNECTIONS) {
             connection.close(CloseReason.TOO_MANY, "there are too many connections");
         }
@@ -222,13 +225,23 @@ public final class TcpTransport implements Transport, AutoCloseable {
         if (!connection.needsFlush()) {
             unflushedConnections.add(connection);
         }
-        if (!connection.send(destination.index(), frame)) {
+        boolean isQueued =
+                isClient(destination)
+                        ? replyBacklog.send(connection, destination.index(), frame)
+                        : connection.send(destination.index(), frame);
+        if (!isQueued) {
             lostFrameCount++;
-            if (destination.role().equals(ConnectionRegistry.CLIENT_ROLE)) {
-                connection.close(
-                        CloseReason.TOO_SLOW, "the client is reading its responses too slowly");
-            }
         }
+    }
+
+    private static boolean isClient(HostName host) {
+        return host.role().equals(ConnectionRegistry.CLIENT_ROLE);
+    }
+
+    @Override
+    public boolean hasQueuedReply(HostName client) {
+        var connection = registry.findConnection(client);
+        return connection != null && connection.hasQueuedFrame(client.index());
     }
 
     @Override
@@ -314,7 +327,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
                 }
                 return;
             }
-            deliverFrame(sender, frame);
+            if (!isClient(sender) || replyBacklog.admitsRequest(connection)) {
+                deliverFrame(sender, frame);
+            } else {
+                lostFrameCount++;
+            }
         }
 
         private HostName senderOf(Connection connection, int clientNumber)

@@ -25,6 +25,11 @@ public interface Transport {
         return true;
     }
 
+    /// Returns true if a reply to this client is still waiting to be transmitted.
+    default boolean hasQueuedReply(HostName client) {
+        return false;
+    }
+
     /// Returns false if the client has no connection, so that its session may expire.
     default boolean isConnected(HostName client) {
         return true;

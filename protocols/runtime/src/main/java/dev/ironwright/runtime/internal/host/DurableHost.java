@@ -205,9 +205,9 @@ public final class DurableHost {
         return !messages.isEmpty();
     }
 
-    /// Returns the number of messages that [#takeReplies] would return.
-    public int pendingReplyCount() {
-        return clientReplies.size();
+    /// Returns the messages that [#takeReplies] would return.
+    public List<Host.Sent> pendingReplies() {
+        return clientReplies;
     }
 
     /// Removes and returns the pending messages to clients.

@@ -70,6 +70,11 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
     private boolean repliesDisabled;
 
+    /// The ticks and the received bytes since the socket last accepted output.
+    private int blockedTicks;
+
+    private long bytesReceivedWhileBlocked;
+
     /// @param queueLimitBytes the capacity of the send queue, in bytes
     public Connection(Channel channel, EventHandler eventHandler, int queueLimitBytes) {
         this.channel = channel;
@@ -128,8 +133,30 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         return closeReason == null && sendQueue.add(clientId, frame);
     }
 
+    SendQueue sendQueue() {
+        return sendQueue;
+    }
+
+    /// Returns whether a frame for this session is waiting for the socket.
+    public boolean hasQueuedFrame(int clientId) {
+        return sendQueue.contains(clientId);
+    }
+
+    /// Returns whether the peer has read nothing for as long as the heartbeat timeout.
+    boolean isStalled() {
+        return blockedTicks > HEARTBEAT_TIMEOUT_TICKS;
+    }
+
+    long bytesReceivedWhileBlocked() {
+        return bytesReceivedWhileBlocked;
+    }
+
     public void flush() {
         needsFlush = false;
+        if (channel.isWritable()) {
+            blockedTicks = 0;
+            bytesReceivedWhileBlocked = 0;
+        }
         if (closeReason == null) {
             sendQueue.flush();
         }
@@ -138,6 +165,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     /// Enforces the timeouts, and sends a heartbeat if the connection is idle.
     void tick() {
         tickCount++;
+        blockedTicks = channel.isWritable() ? 0 : blockedTicks + 1;
         ticksSinceReceive = receivedSinceTick ? 0 : ticksSinceReceive + 1;
         receivedSinceTick = false;
         if (!isAccepted && tickCount > GREETING_TIMEOUT_TICKS) {
@@ -164,6 +192,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         var in = (ByteBuf) message;
         receivedSinceTick = true;
+        if (sendQueue.waitingBytes() > 0) {
+            bytesReceivedWhileBlocked += in.readableBytes();
+        }
         try {
             while (closeReason == null) {
                 var frame = reader.readFrame(in);

@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Queue;
 
 /// A connection's bounded queue of outgoing frames. Small frames are coalesced into one buffer.
@@ -45,6 +46,20 @@ final class SendQueue {
         waitingFrames.add(new QueuedFrame(clientId, frame));
         waitingBytes += frame.length;
         return true;
+    }
+
+    long waitingBytes() {
+        return waitingBytes;
+    }
+
+    boolean contains(int clientId) {
+        return waitingFrames.stream().anyMatch(queued -> queued.clientId == clientId);
+    }
+
+    boolean contains(int clientId, byte[] frame) {
+        return waitingFrames.stream()
+                .anyMatch(queued ->
+                        queued.clientId == clientId && Arrays.equals(queued.frame, frame));
     }
 
     /// Writes queued frames for as long as the channel is writable.
