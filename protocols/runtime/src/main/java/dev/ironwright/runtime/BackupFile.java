@@ -2,24 +2,20 @@ package dev.ironwright.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ironwright.runtime.disk.FolderDisk;
+import dev.ironwright.runtime.disk.AtomicFile;
+import dev.ironwright.runtime.disk.Disk;
 
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
-import java.util.zip.CheckedOutputStream;
 
 /// Reads and writes backups: a header line, the number of servers, each [ServerImage] with its
 /// length, and a CRC-32C of all that.
@@ -31,31 +27,29 @@ final class BackupFile {
 
     /// Creates the file, readable by its owner only. It appears once it is complete and synced.
     static void write(Path file, List<ServerImage> images) throws IOException {
-        var directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
-        Files.createDirectories(directory);
-        var temporaryFile = Files.createTempFile(directory, "backup", ".part");
-        try {
-            var checksum = new CRC32C();
-            try (var channel = FileChannel.open(temporaryFile, StandardOpenOption.WRITE);
-                    var out =
-                            new DataOutputStream(
-                                    new CheckedOutputStream(
-                                            Channels.newOutputStream(channel), checksum))) {
-                out.write(HEADER);
-                out.writeInt(images.size());
-                for (var image : images) {
-                    var imageBytes = image.encode();
-                    out.writeInt(imageBytes.length);
-                    out.write(imageBytes);
-                }
-                out.writeInt((int) checksum.getValue());
-                channel.force(true);
-            }
-            Files.move(temporaryFile, file);
-            FolderDisk.sync(directory);
-        } finally {
-            Files.deleteIfExists(temporaryFile);
-        }
+        AtomicFile.create(
+                file,
+                output -> {
+                    var checksum = new CRC32C();
+                    append(output, checksum, HEADER);
+                    append(output, checksum, encodeInt(images.size()));
+                    for (var image : images) {
+                        var imageBytes = image.encode();
+                        append(output, checksum, encodeInt(imageBytes.length));
+                        append(output, checksum, imageBytes);
+                    }
+                    output.write(ByteBuffer.wrap(encodeInt((int) checksum.getValue())));
+                });
+    }
+
+    private static void append(Disk.Output output, CRC32C checksum, byte[] bytes)
+            throws IOException {
+        checksum.update(bytes);
+        output.write(ByteBuffer.wrap(bytes));
+    }
+
+    private static byte[] encodeInt(int value) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
     }
 
     /// @throws IllegalArgumentException if the file is missing, damaged or not a backup

@@ -1,6 +1,8 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.disk.DirectoryInstaller;
 import dev.ironwright.runtime.disk.DiskJournal;
+import dev.ironwright.runtime.disk.FolderDisk;
 import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.HostSnapshot;
 import dev.ironwright.runtime.internal.host.Snapshots;
@@ -43,7 +45,14 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                         adminClient.captureServerImages(Map.of()), newIncarnations(absentServers));
         // Restores of different backups differ even if they use the same token.
         assignIncarnations(images, List.copyOf(newIncarnations(configuration.servers()).values()));
-        BackupFile.write(file, images);
+        try {
+            BackupFile.write(file, images);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot write %s: %s. Check the path, its permissions and the free space, then run the command again."
+                            .formatted(file, e.getMessage()),
+                    e);
+        }
     }
 
     private static void assignIncarnations(List<ServerImage> images, List<Long> incarnations)
@@ -69,7 +78,10 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                         .map(seedBytes ->
                                 UUID.nameUUIDFromBytes(seedBytes).getLeastSignificantBits())
                         .toList());
-        installImages(images, servers);
+        try (var installer = new DirectoryInstaller()) {
+            installer.prepare(dataDirectories(servers), FolderDisk::open);
+            installImages(installer, images, servers);
+        }
     }
 
     void replaceLostServers(AdminClient adminClient, List<HostName> lostServers)
@@ -95,11 +107,16 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
             }
         }
         var incarnations = newIncarnations(lostServers);
-        // Fencing cannot be undone, so find out first whether the servers can be rebuilt.
+        // Fencing cannot be undone, so find out first whether the servers can be rebuilt and
+        // their directories written.
         var _ = withRebuiltImages(adminClient.captureServerImages(Map.of()), incarnations);
-        installImages(
-                withRebuiltImages(adminClient.captureServerImages(incarnations), incarnations),
-                lostServers);
+        try (var installer = new DirectoryInstaller()) {
+            installer.prepare(dataDirectories(lostServers), FolderDisk::open);
+            installImages(
+                    installer,
+                    withRebuiltImages(adminClient.captureServerImages(incarnations), incarnations),
+                    lostServers);
+        }
     }
 
     /// Returns whether the server's state can be rebuilt from the other servers if it is lost.
@@ -224,6 +241,9 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
     }
 
     private void requireEmptyDirectories(List<HostName> servers) throws IOException {
+        if (dataDirectories(servers).stream().anyMatch(DirectoryInstaller::isIncomplete)) {
+            return; // The installer distinguishes data from the files of the failed attempt.
+        }
         for (var server : servers) {
             if (DiskJournal.exists(dataDirectory(server))) {
                 throw new IllegalArgumentException(
@@ -232,19 +252,31 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
         }
     }
 
-    private void installImages(List<ServerImage> images, List<HostName> servers)
+    private void installImages(
+            DirectoryInstaller installer, List<ServerImage> images, List<HostName> servers)
             throws IOException {
+        var contents = new ArrayList<DirectoryInstaller.Contents>();
         for (var server : servers) {
             var image = images.get(configuration.servers().indexOf(server));
-            DiskJournal.install(
-                    dataDirectory(server),
-                    image.incarnation(),
-                    image.properties(),
-                    image.encodedSnapshot());
+            contents.add(
+                    new DirectoryInstaller.Contents(
+                            image.incarnation(), image.properties(), image.encodedSnapshot()));
+        }
+        try {
+            installer.install(contents);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot write the data directories in %s: %s. Check the disk, then run the command again."
+                            .formatted(configuration.data().orElseThrow(), e.getMessage()),
+                    e);
         }
     }
 
-    Path dataDirectory(HostName server) {
+    List<Path> dataDirectories(List<HostName> servers) {
+        return servers.stream().map(this::dataDirectory).toList();
+    }
+
+    private Path dataDirectory(HostName server) {
         return configuration
                 .data()
                 .orElseThrow(() ->

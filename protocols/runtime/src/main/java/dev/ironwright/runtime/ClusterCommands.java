@@ -32,7 +32,7 @@ public final class ClusterCommands {
     public static final List<Syntax> COMMANDS =
             List.of(
                     new Syntax("request", "TEXT...", "sends a request and prints the response"),
-                    new Syntax("status", "", "shows each server's role and connections"),
+                    new Syntax("status", "", "shows whether the cluster serves, and roles and lag"),
                     new Syntax(
                             "bench",
                             "TEXT...",
@@ -238,7 +238,7 @@ public final class ClusterCommands {
     }
 
     private void printDirectories(List<HostName> servers, String nextStepHint) {
-        var directories = toStrings(servers.stream().map(clusterData::dataDirectory).toList());
+        var directories = toStrings(clusterData.dataDirectories(servers));
         printResult(
                 "Created %s. %s".formatted(String.join(", ", directories), nextStepHint),
                 Map.of("directories", directories));

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -104,6 +105,7 @@ public final class DiskJournal implements Journal {
             long snapshotThresholdBytes,
             Executor backgroundExecutor)
             throws IOException {
+        DirectoryInstaller.requireComplete(disk);
         var identity =
                 disk.names().contains(DirectoryIdentity.FILE_NAME)
                         ? DirectoryIdentity.read(disk, properties)
@@ -120,11 +122,14 @@ public final class DiskJournal implements Journal {
         }
         try (var files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString())
-                    .anyMatch(name ->
-                            name.equals(DirectoryIdentity.FILE_NAME)
-                                    || name.equals(CommitMark.FILE_NAME)
-                                    || JournalRecovery.isDataFile(name));
+                    .anyMatch(DiskJournal::isServerFile);
         }
+    }
+
+    static boolean isServerFile(String name) {
+        return name.equals(DirectoryIdentity.FILE_NAME)
+                || name.equals(CommitMark.FILE_NAME)
+                || JournalRecovery.isDataFile(name);
     }
 
     /// Creates a data directory from a snapshot. No server starts on an incomplete one.
@@ -133,24 +138,10 @@ public final class DiskJournal implements Journal {
     public static void install(
             Path folder, long incarnation, Map<String, String> properties, byte[] state)
             throws IOException {
-        var identity = new DirectoryIdentity(incarnation, properties);
-        try (var journal =
-                new DiskJournal(
-                        FolderDisk.open(folder),
-                        identity,
-                        properties,
-                        SNAPSHOT_BYTES,
-                        Runnable::run)) {
-            if (exists(folder)) {
-                throw new IOException(folder + " contains data. Move it aside first.");
-            }
-            journal.writeSnapshot(1, state);
-            createJournalFile(
-                            journal.disk,
-                            JournalRecovery.dataFileName(JournalRecovery.JOURNAL_PREFIX, 1),
-                            incarnation)
-                    .close();
-            identity.write(journal.disk);
+        try (var installer = new DirectoryInstaller()) {
+            installer.prepare(List.of(folder), FolderDisk::open);
+            installer.install(
+                    List.of(new DirectoryInstaller.Contents(incarnation, properties, state)));
         }
     }
 
@@ -172,7 +163,7 @@ public final class DiskJournal implements Journal {
         return identity;
     }
 
-    private static Disk.Output createJournalFile(Disk disk, String name, long incarnation)
+    static Disk.Output createJournalFile(Disk disk, String name, long incarnation)
             throws IOException {
         var file = disk.create(name);
         file.write(FrameFile.fileHeader(incarnation));
@@ -310,16 +301,21 @@ public final class DiskJournal implements Journal {
 
     private void writeSnapshot(long frameNumber, byte[] state) throws IOException {
         lastSnapshotBytes = state.length;
+        writeSnapshotFile(disk, incarnation(), frameNumber, state);
+    }
+
+    static void writeSnapshotFile(Disk disk, long incarnation, long frameNumber, byte[] state)
+            throws IOException {
         var name = JournalRecovery.dataFileName(JournalRecovery.SNAPSHOT_PREFIX, frameNumber);
         try (var output = disk.create(name + JournalRecovery.TEMPORARY_SUFFIX)) {
-            output.write(FrameFile.fileHeader(incarnation()));
+            output.write(FrameFile.fileHeader(incarnation));
             var frame = ByteBuffer.allocate(FrameFile.frameBytes(state.length));
             FrameFile.putFrame(frame, frameNumber, ByteBuffer.wrap(state));
             output.write(frame.flip());
             output.force();
         }
         var storedBytes = ByteBuffer.wrap(disk.read(name + JournalRecovery.TEMPORARY_SUFFIX));
-        if (!FrameFile.headerDefect(storedBytes, incarnation()).isEmpty()
+        if (!FrameFile.headerDefect(storedBytes, incarnation).isEmpty()
                 || FrameFile.readPayload(storedBytes, FrameFile.FILE_HEADER_BYTES, frameNumber)
                         == null) {
             throw new IOException(

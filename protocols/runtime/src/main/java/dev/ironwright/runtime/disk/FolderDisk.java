@@ -1,5 +1,7 @@
 package dev.ironwright.runtime.disk;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -18,10 +20,10 @@ public final class FolderDisk implements Disk {
     private static final String LOCK_FILE_NAME = "lock";
 
     private final Path folder;
-    private final FileChannel lockChannel;
+    private final @Nullable FileChannel lockChannel;
     private final Map<String, FileChannel> overwriteChannels = new ConcurrentHashMap<>();
 
-    private FolderDisk(Path folder, FileChannel lockChannel) {
+    private FolderDisk(Path folder, @Nullable FileChannel lockChannel) {
         this.folder = folder;
         this.lockChannel = lockChannel;
     }
@@ -50,6 +52,12 @@ public final class FolderDisk implements Disk {
         throw new IOException(
                 "the data directory is in use by another process; stop the server that has locked "
                         + folder);
+    }
+
+    /// Opens a directory that other processes may use too, creating it if necessary.
+    static FolderDisk openUnlocked(Path folder) throws IOException {
+        createDurably(folder.toAbsolutePath());
+        return new FolderDisk(folder, null);
     }
 
     @Override

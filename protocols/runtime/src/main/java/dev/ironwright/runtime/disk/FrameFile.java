@@ -43,7 +43,11 @@ final class FrameFile {
             return "another version of Ironwright wrote it in format %d instead of %d"
                     .formatted(fileBytes.getInt(8), FORMAT_VERSION);
         }
-        return fileBytes.getLong(12) == incarnation ? "" : "it belongs to another data directory";
+        return incarnation(fileBytes) == incarnation ? "" : "it belongs to another data directory";
+    }
+
+    static long incarnation(ByteBuffer fileBytes) {
+        return fileBytes.getLong(12);
     }
 
     static int frameBytes(int payloadBytes) {
