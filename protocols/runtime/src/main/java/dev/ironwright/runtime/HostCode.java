@@ -20,6 +20,12 @@ public interface HostCode {
     /// The parameters that a configuration may set, with their defaults.
     Map<String, String> parameters();
 
+    /// Returns the same text for all accepted spellings of a parameter's value, such as `7` for
+    /// `+07`. Returns the text unchanged if the name or the value is invalid.
+    default String canonicalParameter(String name, String text) {
+        return text;
+    }
+
     /// Returns the parameters that may change between restarts and differ between servers.
     default List<String> tuningParameters() {
         return List.of();

@@ -79,6 +79,7 @@ record ServerMainFile(
                 new ClientPolicyText(instance.setup(), settableBounds()).overrideMethods());
         memberTexts.add(hostFactoryMethods());
         memberTexts.add(boundsMethodCode());
+        memberTexts.add(canonicalParameterMethodCode());
         memberTexts.add(sessionMethodCode());
         return """
         /// The server's entry point. Creates and restores the protocol's hosts.
@@ -312,6 +313,27 @@ record ServerMainFile(
                         runtimeClassName("HostName"),
                         layout.modelSource().bounds(),
                         String.join(", ", arguments));
+    }
+
+    /// The code digest omits this method. It must have no lambda, which the digest would cover.
+    private String canonicalParameterMethodCode() {
+        var cases = new StringBuilder();
+        for (var bound : settableBounds()) {
+            var parser =
+                    bound.element() == String.class ? "String::strip" : parserExpression(bound);
+            cases.append(
+                    "        case \"%s\" -> %s.canonical(text, %s, %s);\n"
+                            .formatted(bound.name(), parametersClassName(), bound.list(), parser));
+        }
+        return """
+        @Override
+        public String canonicalParameter(String name, String text) {
+            return switch (name) {
+        %s        default -> text;
+            };
+        }\
+        """
+                .formatted(cases);
     }
 
     private String parametersClassName() {

@@ -61,6 +61,21 @@ public record Parameters(Map<String, String> texts) {
                                 .toList());
     }
 
+    /// Returns the same text for all spellings of a value, and an invalid one unchanged.
+    public static <T> String canonical(String text, boolean isList, Function<String, T> reader) {
+        var given = new Parameters(Map.of("", text));
+        try {
+            List<T> values = isList ? given.list("", reader) : List.of(given.one("", reader));
+            return String.join(",", values.stream().map(Parameters::spelling).toList());
+        } catch (IllegalArgumentException _) {
+            return text;
+        }
+    }
+
+    private static String spelling(Object value) {
+        return value instanceof Enum<?> constant ? constant.name() : value.toString();
+    }
+
     /// Returns a parser for integers in the inclusive range.
     public static Function<String, Integer> int32(int min, int max) {
         return text -> Math.toIntExact(int64(min, max).apply(text));

@@ -256,7 +256,10 @@ public final class ClusterConfigReader {
                     && parameters.entrySet().stream()
                             .noneMatch(it ->
                                     requiredSetting.equalsIgnoreCase(
-                                            it.getKey() + "=" + it.getValue()))) {
+                                            it.getKey()
+                                                    + "="
+                                                    + hostCode.canonicalParameter(
+                                                            it.getKey(), it.getValue())))) {
                 throw file.error(
                         lineNumber,
                         errorPrefix

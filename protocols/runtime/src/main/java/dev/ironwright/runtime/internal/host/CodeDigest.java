@@ -69,6 +69,7 @@ public final class CodeDigest {
             Set.of(
                     "<clinit>",
                     "tuningParameters",
+                    "canonicalParameter",
                     "compatibleCodeDigests",
                     "supportsKeyValueTransactions");
 

@@ -146,7 +146,7 @@ public final class Handshake {
         var rejectionReason =
                 peer.isFromOtherCluster
                         ? Optional.of("its data directory belongs to another cluster.")
-                        : profile.findIncompatibility(hello.profile());
+                        : profile.findIncompatibility(hello.profile(), host.setup().code());
         rejectionReason.ifPresent(
                 reason -> reportRejection("%s is rejected: %s".formatted(peer.name, reason)));
         return rejectionReason.isEmpty();

@@ -2,6 +2,7 @@ package dev.ironwright.runtime.internal.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
 
@@ -59,11 +60,11 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
     }
 
     /// Returns the reason why the other server is incompatible, if it is.
-    Optional<String> findIncompatibility(PeerProfile otherProfile) {
+    Optional<String> findIncompatibility(PeerProfile otherProfile, HostCode code) {
         for (var setting : settings.entrySet()) {
             var otherValue =
                     otherProfile.settings.getOrDefault(setting.getKey(), setting.getValue());
-            if (!otherValue.equals(setting.getValue())) {
+            if (!UpgradeCheck.isSameValue(code, setting.getKey(), otherValue, setting.getValue())) {
                 return Optional.of(
                         setting.getKey().equals(UpgradeCheck.BASELINE_DIGEST_KEY)
                                 ? "it was upgraded at another state of the state machine. Return to"

@@ -1,6 +1,7 @@
 package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostSetup;
 
 import java.io.IOException;
@@ -35,11 +36,25 @@ public record UpgradeCheck(
             var currentValue =
                     currentProperties.getOrDefault(
                             storedProperty.getKey(), storedProperty.getValue());
-            if (!isForced && !currentValue.equals(storedProperty.getValue())) {
+            if (!isForced
+                    && !isSameValue(
+                            setup.code(),
+                            storedProperty.getKey(),
+                            currentValue,
+                            storedProperty.getValue())) {
                 rejectUnsafeChange(
                         storedProperty.getKey(), storedProperty.getValue(), currentValue);
             }
         }
+    }
+
+    /// Compares two values of a property, ignoring the spelling of parameters.
+    static boolean isSameValue(HostCode code, String propertyKey, String first, String second) {
+        if (!propertyKey.startsWith(PARAMETER_KEY_PREFIX)) {
+            return first.equals(second);
+        }
+        var name = propertyKey.substring(PARAMETER_KEY_PREFIX.length());
+        return code.canonicalParameter(name, first).equals(code.canonicalParameter(name, second));
     }
 
     private void rejectUnsafeChange(String propertyKey, String storedValue, String currentValue)
