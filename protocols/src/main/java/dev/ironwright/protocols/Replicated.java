@@ -16,6 +16,9 @@ import java.lang.annotation.Target;
 ///   they receive nothing that the lost server sent.
 /// - `Set<HostId> members(S state)`, only if the requests `add INDEX` and `remove INDEX` change the
 ///   voting members and return `done`
+/// - `long appliedIndex(S state)`, optionally: the number of applied log entries, to report lag
+/// - `boolean defersElection(S state)`, only if a lost leader is not replaced until a request
+///   arrives: true while no request waits. Otherwise a cluster without a leader is unhealthy.
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Replicated {

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.runtime.Client;
+import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.RunningServer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -214,6 +217,7 @@ class ClusterCommandsTest {
             assertEquals(
                     "Members: server0, server1, server2, server3", cluster.run("add", "server3"));
             cluster.run("add", "4");
+            cluster.run("add", "4");
             cluster.loseDisk(0);
             cluster.loseDisk(1);
             assertRejected("no reachable majority", cluster, "remove", "2");
@@ -223,10 +227,86 @@ class ClusterCommandsTest {
             cluster.awaitHealthy();
             cluster.run("remove", "2");
             cluster.run("remove", "3");
+            cluster.run("remove", "3");
             for (int i = 2; i < 5; i++) {
                 cluster.stop(i);
             }
             assertEquals("1", cluster.run("request", "get x"));
+        }
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource
+    void statusReportsLagAndTheLossOfTheQuorum(Service service) throws Exception {
+        try (var cluster = start(code(service), 3, service.parameters(300))) {
+            int leader = cluster.leader();
+            int follower = (leader + 1) % 3;
+            cluster.stop(follower);
+            cluster.run("request", service.put("a", "1"));
+            OperatedCluster.await("lag", () -> lag(cluster, follower) > 0);
+            OperatedCluster.await("a quorum", () -> cluster.status().get("serving").getAsBoolean());
+            cluster.stop((leader + 2) % 3);
+            OperatedCluster.await(
+                    "an outage", () -> cluster.run("status").endsWith("No quorum is serving."));
+            assertEquals(-1, cluster.run("status").indexOf(" leader "));
+            cluster.start(follower);
+            OperatedCluster.await("no lag", () -> lag(cluster, follower) == 0);
+        }
+    }
+
+    private static long lag(OperatedCluster cluster, int index) throws Exception {
+        return cluster.status().getAsJsonObject("lag").get(cluster.name(index)).getAsLong();
+    }
+
+    @Tag("integration")
+    @Test
+    void respelledParameterMatchesDirectoriesPeersAndBackups() throws Exception {
+        var code = code(Service.IRON_RSL);
+        assertEquals("7", code.canonicalParameter("maxRequestSize", " +07"));
+        var backup = folder.resolve("backup").toString();
+        try (var cluster = start(code, 2, Map.of("application", "key_value"))) {
+            cluster.run("request", "a=1");
+            cluster.run("backup", backup);
+            cluster.stop(1);
+            var text = Files.readString(cluster.file);
+            Files.writeString(cluster.file, text.replace("key_value", "Key_Value"));
+            var respelled = ClusterConfiguration.read(cluster.file, code);
+            cluster.running.put(
+                    1, RunningServer.start(code, respelled.servers().get(1), respelled, _ -> {}));
+            cluster.awaitHealthy();
+            cluster.loseDisk(0);
+            cluster.loseDisk(1);
+            Files.writeString(cluster.file, text.replace("key_value", "counter"));
+            assertRejected("was written with", cluster, "restore", backup);
+            Files.writeString(cluster.file, text.replace("key_value", "KEY_VALUE"));
+            cluster.run("restore", backup);
+            cluster.start(0, 1);
+            assertEquals("1", cluster.run("request", "a"));
+        }
+    }
+
+    @Tag("integration")
+    @Test
+    void failedRestoreBlocksTheServersUntilItIsRetried() throws Exception {
+        var backup = folder.resolve("backup").toString();
+        try (var cluster = start(code(Service.IRON_RSL), 3, Map.of())) {
+            assertEquals("1", cluster.run("request", "x"));
+            cluster.run("backup", backup);
+            for (int i = 0; i < 3; i++) {
+                cluster.loseDisk(i);
+            }
+            var obstacle = Files.createDirectories(cluster.directory(1).resolve("identity.new"));
+            assertRejected("run the command again", cluster, "restore", backup);
+            for (int index : new int[] {0, 1, 2}) {
+                assertContains(
+                        "is incomplete",
+                        assertThrows(IOException.class, () -> cluster.start(index)).toString());
+            }
+            Files.delete(obstacle);
+            cluster.run("restore", backup);
+            cluster.start(0, 1, 2);
+            assertEquals("2", cluster.run("request", "x"));
         }
     }
 

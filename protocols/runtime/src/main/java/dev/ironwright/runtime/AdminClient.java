@@ -30,9 +30,12 @@ final class AdminClient implements AutoCloseable {
             for (var server : configuration.servers()) {
                 var connection = new AdminConnection(configuration, server, timeout);
                 client.connections.put(server, connection);
-                connection.send(AdminConnection.newRequest(AdminService.OP_STATUS).finish());
             }
-            client.receiveStatuses();
+            client.fetchStatuses();
+            if (!client.errorsByUnreachableServer.isEmpty()) {
+                // The first responses became stale during the wait for a silent server.
+                client.fetchStatuses();
+            }
             return client;
         } catch (IOException | InterruptedException e) {
             client.close();
@@ -40,7 +43,10 @@ final class AdminClient implements AutoCloseable {
         }
     }
 
-    private void receiveStatuses() throws InterruptedException {
+    private void fetchStatuses() throws InterruptedException {
+        statusByServer.clear();
+        var request = AdminConnection.newRequest(AdminService.OP_STATUS).finish();
+        connections.values().forEach(connection -> connection.send(request));
         for (var connectionEntry : connections.entrySet()) {
             try {
                 statusByServer.put(

@@ -92,6 +92,7 @@ final class AdminService {
         long delayMillis = hostLoop.turn(nowMillis);
         if (nowMillis != lastObservedMillis) {
             lastObservedMillis = nowMillis;
+            status.healthMonitor().sendDueProbes();
             hostLoop.host().replicaView().ifPresent(events::logReplicaChanges);
         }
         return delayMillis;
@@ -168,7 +169,7 @@ final class AdminService {
         while (in.hasMore()) {
             absentServers.add(in.readHostName());
         }
-        for (var peer : status.peerConnectivity().entrySet()) {
+        for (var peer : status.healthMonitor().peerConnectivity().entrySet()) {
             if (peer.getValue() == absentServers.contains(peer.getKey())) {
                 throw new IOException(
                         peer.getKey()

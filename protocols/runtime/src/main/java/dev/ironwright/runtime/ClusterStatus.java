@@ -1,30 +1,52 @@
 package dev.ironwright.runtime;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.LongStream;
 
 /// Summarizes the statuses of a cluster's servers.
 record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient) {
 
-    private static final String ROW_FORMAT = "%-12s %-22s %-12s %-9s %s";
+    private static final String ROW_FORMAT = "%-12s %-22s %-12s %-9s %-9s %s";
 
-    /// Returns whether every server responds and has accepted all of its peers.
+    /// Returns whether a quorum is serving. Without replication, that takes every server.
+    boolean isServing() {
+        var statuses = adminClient.statusByServer.values();
+        return isReplicated()
+                ? statuses.stream()
+                        .anyMatch(status -> status.has("leader") && isSet(status, "serving"))
+                : isHealthy();
+    }
+
+    private boolean isReplicated() {
+        return adminClient.statusByServer.values().stream()
+                .anyMatch(status -> status.has("leader"));
+    }
+
+    /// Returns whether every server responds, is serving and has a link to all of its peers.
     boolean isHealthy() {
         return adminClient.errorsByUnreachableServer.isEmpty()
                 && adminClient.statusByServer.values().stream()
-                        .allMatch(status -> missingPeers(status).isEmpty());
+                        .allMatch(status -> problems(status).isEmpty());
     }
 
     /// Returns the voting members, preferably as a leader knows them.
     List<HostName> votingMembers() {
         var memberNames =
                 adminClient.statusByServer.values().stream()
-                        .max(Comparator.comparing(ClusterStatus::isLeader))
+                        .max(
+                                Comparator.comparing(ClusterStatus::isLeader)
+                                        .thenComparingLong(ClusterStatus::appliedIndex))
                         .map(status -> status.getAsJsonArray("members"));
         return configuration.servers().stream()
                 .filter(server ->
@@ -37,45 +59,98 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
         return Map.of(
                 "healthy",
                 isHealthy(),
+                "serving",
+                isServing(),
+                "lag",
+                lagByReplica(),
                 "servers",
                 adminClient.statusByServer,
                 "unreachable",
                 adminClient.errorsByUnreachableServer);
     }
 
+    /// Returns each replica's lag in log entries. For an unreachable one, its peers report it.
+    private Map<HostName, Long> lagByReplica() {
+        long highestIndex =
+                adminClient.statusByServer.values().stream()
+                        .mapToLong(ClusterStatus::appliedIndex)
+                        .max()
+                        .orElse(0);
+        var lags = new LinkedHashMap<HostName, Long>();
+        for (var server : configuration.servers()) {
+            var status = adminClient.statusByServer.get(server);
+            if (status == null) {
+                reportedValues("lag", server).max().ifPresent(lag -> lags.put(server, lag));
+            } else if (status.has("appliedIndex")) {
+                long ownLag = status.getAsJsonObject("lag").get(server.toString()).getAsLong();
+                lags.put(server, Math.max(ownLag, highestIndex - appliedIndex(status)));
+            }
+        }
+        return lags;
+    }
+
+    /// Returns the numbers that the reachable servers list for a server in a status section.
+    private LongStream reportedValues(String section, HostName server) {
+        return adminClient.statusByServer.values().stream()
+                .filter(status -> status.has(section))
+                .map(status -> status.getAsJsonObject(section).get(server.toString()))
+                .filter(Objects::nonNull)
+                .mapToLong(JsonElement::getAsLong);
+    }
+
     String toTable() {
-        var lines =
-                new ArrayList<>(
-                        List.of(
-                                ROW_FORMAT.formatted(
-                                        "SERVER", "ADDRESS", "ROLE", "UPTIME", "PROBLEM")));
-        configuration
-                .hosts()
-                .forEach((server, socketAddress) -> {
-                    var address = socketAddress.getHostString() + ":" + socketAddress.getPort();
-                    var status = adminClient.statusByServer.get(server);
-                    if (status == null) {
-                        lines.add(
-                                ROW_FORMAT.formatted(
-                                        server,
-                                        address,
-                                        "unreachable",
-                                        "-",
-                                        adminClient.errorsByUnreachableServer.get(server)));
-                    } else {
-                        var missingPeerNames = String.join(", ", missingPeers(status));
-                        lines.add(
-                                ROW_FORMAT.formatted(
-                                        server,
-                                        address,
-                                        roleLabel(server, status),
-                                        status.get("upSeconds") + "s",
-                                        missingPeerNames.isEmpty()
-                                                ? "-"
-                                                : "no link to " + missingPeerNames));
-                    }
-                });
+        var lines = new ArrayList<String>();
+        lines.add(ROW_FORMAT.formatted("SERVER", "ADDRESS", "ROLE", "UPTIME", "LAG", "PROBLEM"));
+        configuration.servers().forEach(server -> lines.add(row(server)));
+        lines.add(summary());
         return String.join(System.lineSeparator(), lines);
+    }
+
+    private String row(HostName server) {
+        var address = configuration.address(server);
+        var status = adminClient.statusByServer.get(server);
+        var problem =
+                status == null
+                        ? adminClient.errorsByUnreachableServer.getOrDefault(server, "")
+                        : String.join("; ", problems(status));
+        return ROW_FORMAT.formatted(
+                server,
+                address.getHostString() + ":" + address.getPort(),
+                status == null ? "unreachable" : roleLabel(server, status),
+                status == null ? "-" : status.get("upSeconds") + "s",
+                lagLabel(server),
+                problem.isEmpty() ? "-" : problem);
+    }
+
+    /// Shows log entries or, for a model that reports none, the unacknowledged bytes.
+    private String lagLabel(HostName server) {
+        var lags = lagByReplica();
+        return lags.isEmpty() && !adminClient.statusByServer.isEmpty()
+                ? reportedValues("queuedBytes", server).sum() + "B"
+                : Objects.toString(lags.get(server), "-");
+    }
+
+    private String summary() {
+        if (adminClient.statusByServer.isEmpty()) {
+            return "No server is reachable.";
+        }
+        if (isReplicated()) {
+            return isServing() ? "A quorum is serving." : "No quorum is serving.";
+        }
+        return isServing()
+                ? "All servers are serving."
+                : "Requests that need a missing server or link cannot complete.";
+    }
+
+    private static Set<String> problems(JsonObject status) {
+        var problems = new LinkedHashSet<String>();
+        if (status.has("problem")) {
+            problems.add(status.get("problem").getAsString());
+        }
+        if (!missingPeers(status).isEmpty()) {
+            problems.add("no link to " + String.join(", ", missingPeers(status)));
+        }
+        return problems;
     }
 
     private String roleLabel(HostName server, JsonObject status) {
@@ -89,7 +164,15 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
     }
 
     private static boolean isLeader(JsonObject status) {
-        return status.has("leader") && status.get("leader").getAsBoolean();
+        return isSet(status, "leader");
+    }
+
+    private static boolean isSet(JsonObject status, String key) {
+        return status.has(key) && status.get(key).getAsBoolean();
+    }
+
+    private static long appliedIndex(JsonObject status) {
+        return status.has("appliedIndex") ? status.get("appliedIndex").getAsLong() : 0;
     }
 
     private static List<String> missingPeers(JsonObject status) {

@@ -3,6 +3,7 @@ package dev.ironwright.runtime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Exposes leadership, membership and state rebuilding for a host whose model is `@Replicated`.
 public interface ReplicaView {
@@ -13,6 +14,16 @@ public interface ReplicaView {
     /// Returns the voting members as this host knows them, or an empty list if they are fixed.
     default List<HostName> members() {
         return List.of();
+    }
+
+    /// Returns the number of log entries that the host has applied, if its model reports that.
+    default OptionalLong appliedIndex() {
+        return OptionalLong.empty();
+    }
+
+    /// Returns whether the host is idle and would replace a lost leader at the next request.
+    default boolean defersElection() {
+        return false;
     }
 
     /// Computes the state with which this new host can replace one that lost its disk.

@@ -72,7 +72,9 @@ public final class RunningServer implements AutoCloseable {
         transport.start(
                 configuration,
                 new TcpTransport.Runner(
-                        hostLoop, adminService::runHostUnlessPaused, fatalErrorFuture::complete));
+                        status.healthMonitor(),
+                        adminService::runHostUnlessPaused,
+                        fatalErrorFuture::complete));
     }
 
     /// The resources that are created before the server starts.

@@ -15,6 +15,7 @@ final class ServerStatus {
     private final TcpTransport transport;
     private final HostLoop hostLoop;
     private final Counters counters;
+    private final HealthMonitor healthMonitor;
     private final long startNanos = System.nanoTime();
 
     ServerStatus(
@@ -28,6 +29,7 @@ final class ServerStatus {
         this.transport = transport;
         this.hostLoop = hostLoop;
         this.counters = counters;
+        healthMonitor = new HealthMonitor(setup, transport, hostLoop, counters);
     }
 
     /// Returns the current status. Must be called on the host's thread.
@@ -39,17 +41,7 @@ final class ServerStatus {
         status.put("cluster", configuration.name());
         status.put("address", "%s:%d".formatted(address.getHostString(), address.getPort()));
         status.put("upSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
-        hostLoop.host()
-                .replicaView()
-                .ifPresent(replicaView -> {
-                    status.put("leader", replicaView.isLeader());
-                    if (!replicaView.members().isEmpty()) {
-                        status.put(
-                                "members",
-                                replicaView.members().stream().map(HostName::toString).toList());
-                    }
-                });
-        status.put("peers", peerConnectivity());
+        status.putAll(healthMonitor.statusFields());
         var queuedBytesByPeer = new LinkedHashMap<HostName, Long>();
         hostLoop.peerLinks()
                 .forEach(peerLink ->
@@ -65,15 +57,8 @@ final class ServerStatus {
         return status;
     }
 
-    /// Returns for each peer whether it is connected and has passed the handshake.
-    Map<HostName, Boolean> peerConnectivity() {
-        var isConnectedByPeer = new LinkedHashMap<HostName, Boolean>();
-        for (var peerLink : hostLoop.peerLinks()) {
-            isConnectedByPeer.put(
-                    peerLink.peer().name,
-                    peerLink.isHandshakeComplete() && transport.isConnected(peerLink.peer().name));
-        }
-        return isConnectedByPeer;
+    HealthMonitor healthMonitor() {
+        return healthMonitor;
     }
 
     private Map<String, Long> counterValues() {

@@ -4,19 +4,23 @@ import com.google.gson.Gson;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.ironwright.runtime.internal.status.ExchangeExecutor;
 import dev.ironwright.runtime.internal.status.PrometheusFormatter;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
-/// Serves a server's status over HTTP on loopback: `/`, `/status.json` and `/metrics`.
+/// Serves a server's status, health and metrics over HTTP on loopback.
 public final class StatusPage implements AutoCloseable {
 
     private static final int HTTP_OK = 200;
@@ -24,6 +28,14 @@ public final class StatusPage implements AutoCloseable {
     private static final int HTTP_NOT_FOUND = 404;
     private static final int HTTP_BAD_METHOD = 405;
     private static final int HTTP_UNAVAILABLE = 503;
+
+    private static final int MAX_EXCHANGES = 512;
+    private static final Duration EXCHANGE_TIME_LIMIT = Duration.ofSeconds(10);
+
+    private static final List<String> PATHS =
+            List.of("/", "/status.json", "/metrics", "/health", "/health/live");
+    private static final Set<String> HEALTH_KEYS =
+            Set.of("host", "live", "serving", "problem", "leader", "lag", "peers");
 
     /// Other host names are rejected to prevent DNS rebinding.
     private static final Set<String> LOOPBACK_HOST_NAMES =
@@ -66,8 +78,11 @@ public final class StatusPage implements AutoCloseable {
             throws IOException {
         try {
             var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-            var page = new StatusPage(HttpServer.create(address, 0), title, statusSupplier);
+            var page =
+                    new StatusPage(
+                            HttpServer.create(address, MAX_EXCHANGES), title, statusSupplier);
             page.server.createContext("/", page::handleRequest);
+            page.server.setExecutor(new ExchangeExecutor(MAX_EXCHANGES, EXCHANGE_TIME_LIMIT));
             page.server.start();
             return page;
         } catch (IOException e) {
@@ -106,12 +121,12 @@ public final class StatusPage implements AutoCloseable {
 
     private void servePage(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
-        if (!Set.of("/", "/status.json", "/metrics").contains(path)) {
+        if (!PATHS.contains(path)) {
             sendResponse(
                     exchange,
                     HTTP_NOT_FOUND,
                     "text/plain",
-                    "not found. Use /, /status.json or /metrics\n");
+                    "not found. Use one of " + String.join(", ", PATHS) + "\n");
             return;
         }
         Map<String, Object> currentStatus;
@@ -131,6 +146,16 @@ public final class StatusPage implements AutoCloseable {
                     HTTP_OK,
                     "text/html",
                     HTML_HEAD.replace("TITLE", escapeHtml(title)) + renderTables(currentStatus));
+        } else if (path.startsWith("/health")) {
+            var health = new LinkedHashMap<>(currentStatus);
+            health.keySet().retainAll(HEALTH_KEYS);
+            boolean isUp =
+                    Boolean.TRUE.equals(health.get(path.equals("/health") ? "serving" : "live"));
+            sendResponse(
+                    exchange,
+                    isUp ? HTTP_OK : HTTP_UNAVAILABLE,
+                    "application/json",
+                    new Gson().toJson(health) + "\n");
         } else if (path.equals("/metrics")) {
             sendResponse(
                     exchange,

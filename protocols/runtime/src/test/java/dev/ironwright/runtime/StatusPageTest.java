@@ -7,10 +7,14 @@ import com.google.gson.JsonParser;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Map;
 
 final class StatusPageTest {
 
@@ -20,6 +24,51 @@ final class StatusPageTest {
         try (var in =
                 URI.create("http://127.0.0.1:%d%s".formatted(port, path)).toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static int statusCode(int port, String path) {
+        try {
+            var url = URI.create("http://127.0.0.1:%d%s".formatted(port, path)).toURL();
+            var connection = (HttpURLConnection) url.openConnection();
+            connection.setReadTimeout((int) LocalCluster.TIMEOUT.toMillis());
+            return connection.getResponseCode();
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void unreplicatedServerIsLiveButNotHealthyWithoutItsPeer() throws Exception {
+        try (var cluster = new LocalCluster(ECHO, 2)) {
+            int port = cluster.running(0).statusPort().orElseThrow();
+            LocalCluster.await("health", () -> statusCode(port, "/health") == 200);
+            cluster.stop(1);
+            LocalCluster.await("an outage", () -> statusCode(port, "/health") == 503);
+            LocalCluster.await("liveness", () -> statusCode(port, "/health/live") == 200);
+            assertTrue(get(port, "/metrics").contains("\nironwright_serving 0\n"));
+        }
+    }
+
+    @Test
+    void stalledConnectionsBlockNoOtherAndAreClosed() throws Exception {
+        var sockets = new ArrayList<Socket>();
+        try (var page = StatusPage.open(0, "test", () -> Map.of("serving", true))) {
+            for (int i = 0; i < 700; i++) {
+                sockets.add(new Socket(InetAddress.getLoopbackAddress(), page.port()));
+                sockets.getLast()
+                        .getOutputStream()
+                        .write("GET / HTTP/1.1\r\n".getBytes(StandardCharsets.UTF_8));
+                if (i % 100 == 0) {
+                    assertEquals(200, statusCode(page.port(), "/health"));
+                }
+            }
+            sockets.getFirst().setSoTimeout((int) LocalCluster.TIMEOUT.toMillis());
+            assertEquals(-1, sockets.getFirst().getInputStream().read());
+        } finally {
+            for (var socket : sockets) {
+                socket.close();
+            }
         }
     }
 

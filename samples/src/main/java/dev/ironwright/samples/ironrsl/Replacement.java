@@ -20,6 +20,16 @@ public final class Replacement {
         return replica.proposer().currentState() == Proposer.Phase.PHASE_2;
     }
 
+    static long appliedIndex(Replica replica) {
+        return replica.executor().opsComplete();
+    }
+
+    /// A replica suspects its leader only while a request is waiting.
+    static boolean defersElection(Replica replica) {
+        return replica.election().requestsReceivedThisEpoch().isEmpty()
+                && replica.election().requestsReceivedPrevEpochs().isEmpty();
+    }
+
     /// Returns a replica that honours every promise and vote that a survivor may have counted, and
     /// that never leads an earlier ballot again.
     public static Optional<Replica> rebuild(

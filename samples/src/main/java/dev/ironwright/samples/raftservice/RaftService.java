@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /// (9.6). Generated servers run the same actions.
 @KeyValueService
 @Replicated(Replacement.class)
-@CompatibleCode(current = "57156e0adb0aff9a", earlier = "1447248e3a23c9d8")
+@CompatibleCode(current = "0a61c5682f629f8d", earlier = "1447248e3a23c9d8")
 public final class RaftService
         implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Goals {
 

@@ -16,6 +16,10 @@ public final class Replacement {
         return server.leads();
     }
 
+    static long appliedIndex(Server server) {
+        return server.store().applied();
+    }
+
     static Set<HostId> members(Server server) {
         return server.log().configuration().members();
     }

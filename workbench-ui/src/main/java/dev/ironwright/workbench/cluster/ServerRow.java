@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 final class ServerRow extends HBox {
 
     private final FontIcon statusIcon = Icons.of(Feather.CIRCLE);
-    private final Label memoryLabel = new Label();
+    private final Label summaryLabel = new Label();
     private final ToggleButton nameButton;
     private final Button startStopButton;
     private ServerStatus server;
@@ -47,11 +47,25 @@ final class ServerRow extends HBox {
             startStopButton.setDisable(true);
             onStartOrStop.accept(this.server);
         });
-        memoryLabel.getStyleClass().add("badge-quiet");
+        summaryLabel.getStyleClass().add("badge-quiet");
+        nameButton.setMinWidth(USE_PREF_SIZE);
+        startStopButton.setMinWidth(USE_PREF_SIZE);
         setAlignment(Pos.CENTER_LEFT);
         getStyleClass().add("server-row");
-        getChildren().addAll(nameButton, memoryLabel, Panes.spacer(), startStopButton);
+        getChildren().addAll(nameButton, summaryLabel, Panes.spacer(), startStopButton);
         showStatus(server);
+    }
+
+    private static String summary(ServerStatus status) {
+        if (!status.isRunning()) {
+            return "stopped";
+        }
+        if (!status.isResponsive()) {
+            return "starting";
+        }
+        return status.problem().isEmpty() && status.residentMegabytes() > 0
+                ? status.residentMegabytes() + " MB"
+                : status.problem();
     }
 
     /// Brings the row up to date.
@@ -60,18 +74,9 @@ final class ServerRow extends HBox {
             startStopButton.setDisable(false);
         }
         server = newStatus;
-        statusIcon
-                .getStyleClass()
-                .setAll("ikonli-font-icon", newStatus.isRunning() ? "icon-good" : "icon-bad");
-        boolean isStarting = newStatus.isRunning() && !newStatus.isResponsive();
-        memoryLabel.setText(
-                !newStatus.isRunning()
-                        ? "stopped"
-                        : isStarting
-                                ? "starting"
-                                : newStatus.residentMegabytes() == 0
-                                        ? ""
-                                        : newStatus.residentMegabytes() + " MB");
+        boolean isServing = newStatus.isRunning() && newStatus.problem().isEmpty();
+        statusIcon.getStyleClass().setAll("ikonli-font-icon", isServing ? "icon-good" : "icon-bad");
+        summaryLabel.setText(summary(newStatus));
         nameButton.setAccessibleText(
                 newStatus.name() + ", " + (newStatus.isRunning() ? "running" : "stopped"));
         startStopButton.setText(newStatus.isRunning() ? "Stop" : "Start");

@@ -2,6 +2,7 @@ package dev.ironwright.workbench.services;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.protocols.Setup;
@@ -133,7 +134,10 @@ final class LocalServerCluster implements ServerCluster {
                 isRunning,
                 status.isPresent(),
                 status.map(LocalServerCluster::residentMegabytes).orElse(0L),
-                isRunning ? "" : lastOutput(host));
+                isRunning ? "" : lastOutput(host),
+                status.map(fields -> fields.get("problem"))
+                        .map(JsonElement::getAsString)
+                        .orElse(""));
     }
 
     private static long residentMegabytes(JsonObject status) {

@@ -35,12 +35,14 @@ public interface ServerCluster extends AutoCloseable {
     /// @param isResponsive whether the server responds to status requests
     /// @param residentMegabytes its resident memory, or 0 if unknown
     /// @param lastOutput its last output before it exited
+    /// @param problem the reason why a responsive server is not serving, or an empty string
     record ServerStatus(
             String name,
             boolean isRunning,
             boolean isResponsive,
             long residentMegabytes,
-            String lastOutput) {}
+            String lastOutput,
+            String problem) {}
 
     /// Throughput and latency as measured by the clients.
     record TrafficStatistics(long requestsPerSecond, double p50Millis, double p99Millis) {}

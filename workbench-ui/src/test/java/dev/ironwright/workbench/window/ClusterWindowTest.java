@@ -57,6 +57,11 @@ class ClusterWindowTest {
             exploreFromSelectedStep(window);
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("82-cluster-one-stopped-dark");
+            window.click("#toggle-replica1");
+            window.await(
+                    cluster.serversProperty(),
+                    servers -> servers.getFirst().problem().equals("no quorum"));
+            window.screenshot("87-cluster-no-quorum-dark");
             window.click("#toggle-replica2");
             window.await(cluster.serversProperty(), servers -> running(servers, "replica2"));
             window.click("#end-cluster");

@@ -4,6 +4,7 @@ import dev.ironwright.protocols.Replicated;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class ReplicaViewText {
                 public boolean isLeader() {
                     return @Rules@.isLeader(value());
                 }
-            @members@
+            @members@@health@
                 @Override
                 public Optional<byte[]> rebuild(Map<@runtime@HostName, @runtime@ReplicaView> survivors) {
                     var states = new TreeMap<@HostId@, @State@>();
@@ -48,7 +49,43 @@ final class ReplicaViewText {
                 }
             """;
 
+    private static final String APPLIED_INDEX_METHOD_TEMPLATE =
+            """
+
+                @Override
+                public java.util.OptionalLong appliedIndex() {
+                    return java.util.OptionalLong.of(@Rules@.appliedIndex(value()));
+                }
+            """;
+
+    private static final String DEFERS_ELECTION_METHOD_TEMPLATE =
+            """
+
+                @Override
+                public boolean defersElection() {
+                    return @Rules@.defersElection(value());
+                }
+            """;
+
     private ReplicaViewText() {}
+
+    /// Forwards the optional health methods. A helper that only shares a name is ignored.
+    private static String healthMethodsCode(Class<?> rulesClass, Class<?> stateType) {
+        return Arrays.stream(rulesClass.getDeclaredMethods())
+                .filter(method ->
+                        Modifier.isStatic(method.getModifiers())
+                                && !Modifier.isPrivate(method.getModifiers()))
+                .filter(method -> List.of(method.getParameterTypes()).equals(List.of(stateType)))
+                .map(method ->
+                        switch (method.getReturnType() + " " + method.getName()) {
+                            case "long appliedIndex", "int appliedIndex" ->
+                                    APPLIED_INDEX_METHOD_TEMPLATE;
+                            case "boolean defersElection" -> DEFERS_ELECTION_METHOD_TEMPLATE;
+                            default -> "";
+                        })
+                .sorted()
+                .collect(Collectors.joining());
+    }
 
     static Optional<String> membersCodeFor(HostAdapterFile adapterFile) {
         var replicatedAnnotation =
@@ -77,6 +114,9 @@ final class ReplicaViewText {
                         .replace(
                                 "@members@",
                                 methodNames.contains("members") ? MEMBERS_METHOD_TEMPLATE : "")
+                        .replace(
+                                "@health@",
+                                healthMethodsCode(replicationRulesClass, role.state().type()))
                         .replace("@runtime@", "dev.ironwright.runtime.")
                         .replace("@Rules@", adapterFile.layout().shortName(replicationRulesClass))
                         .replace("@State@", adapterFile.typeNames().state(role))

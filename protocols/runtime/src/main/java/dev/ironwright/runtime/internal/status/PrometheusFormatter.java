@@ -20,10 +20,7 @@ public final class PrometheusFormatter {
                 "ironwright_uptime_seconds",
                 "Time since the server started.",
                 status.get("upSeconds"));
-        if (status.get("leader") instanceof Boolean isLeader) {
-            formatter.addMetric(
-                    "ironwright_is_leader", "Whether this server is the leader.", isLeader ? 1 : 0);
-        }
+        formatter.addHealthMetrics(status);
         statusSection(status, "counters")
                 .forEach((name, value) ->
                         formatter.addMetric(
@@ -46,6 +43,30 @@ public final class PrometheusFormatter {
         return formatter.text.toString();
     }
 
+    private void addHealthMetrics(Map<String, Object> status) {
+        if (status.get("serving") instanceof Boolean isServing) {
+            addMetric(
+                    "ironwright_serving",
+                    "Whether this server is in contact with a serving quorum.",
+                    isServing ? 1 : 0);
+        }
+        if (status.get("leader") instanceof Boolean isLeader) {
+            addMetric(
+                    "ironwright_is_leader",
+                    "Whether this server leads a responsive majority.",
+                    isLeader ? 1 : 0);
+        }
+        addMetric("ironwright_applied_index", "Applied log entries.", status.get("appliedIndex"));
+        var lagMetric =
+                appendMetricFamily(
+                        "ironwright_replica_lag_entries",
+                        "gauge",
+                        "Log entries by which a replica trails the most advanced one.");
+        statusSection(status, "lag")
+                .forEach((replica, lag) ->
+                        appendSample(lagMetric + formatLabel("replica", replica), lag));
+    }
+
     private void addNetworkMetrics(Map<String, Object> status) {
         var networkSection = statusSection(status, "network");
         addMetric("ironwright_clients", "Open client connections.", networkSection.get("clients"));
@@ -60,7 +81,9 @@ public final class PrometheusFormatter {
                                 count));
         var peerUpMetric =
                 appendMetricFamily(
-                        "ironwright_peer_up", "gauge", "Whether a peer is connected and accepted.");
+                        "ironwright_peer_up",
+                        "gauge",
+                        "Whether a peer is accepted and responsive.");
         statusSection(status, "peers")
                 .forEach((peer, isUp) ->
                         appendSample(

@@ -1,0 +1,112 @@
+package dev.ironwright.runtime;
+
+import dev.ironwright.runtime.Counters.Count;
+import dev.ironwright.runtime.internal.status.Health;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// Exchanges [Health] probes with the peers, and passes all other frames to the host loop.
+/// A server whose loop or journal is stalled sends none. Used on the host's thread only.
+final class HealthMonitor implements Transport.Listener {
+
+    private static final long PROBE_INTERVAL_MILLIS = 100;
+
+    private final Transport transport;
+    private final HostLoop hostLoop;
+    private final Counters counters;
+    private final Health health;
+    private final long startNanos = System.nanoTime();
+
+    /// Distinguishes this process's timestamps from those that peers recall from before it.
+    private final long startMillis = System.currentTimeMillis();
+
+    private long lastProgressMillis = startMillis;
+    private long lastSyncCount;
+
+    HealthMonitor(HostSetup setup, Transport transport, HostLoop hostLoop, Counters counters) {
+        this.transport = transport;
+        this.hostLoop = hostLoop;
+        this.counters = counters;
+        health =
+                new Health(
+                        setup.self(),
+                        setup.hosts(),
+                        () -> hostLoop.host().replicaView(),
+                        peer -> peerConnectivity().getOrDefault(peer, false),
+                        this::nowMillis);
+    }
+
+    private long nowMillis() {
+        return startMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    @Override
+    public void connected(HostName peer) {
+        hostLoop.connected(peer);
+    }
+
+    @Override
+    public void received(HostName sender, byte[] frame) {
+        if (!health.receive(sender, frame)) {
+            hostLoop.received(sender, frame);
+        }
+    }
+
+    /// Sends probes if they are due. Call it after the host's turns.
+    void sendDueProbes() {
+        long nowMillis = nowMillis();
+        if (nowMillis - lastProgressMillis < PROBE_INTERVAL_MILLIS
+                || (hostLoop.isWritingJournal() && counters.get(Count.SYNCS) == lastSyncCount)) {
+            return;
+        }
+        lastProgressMillis = nowMillis;
+        lastSyncCount = counters.get(Count.SYNCS);
+        peerConnectivity()
+                .forEach((peer, isConnected) -> {
+                    if (isConnected) {
+                        transport.send(peer, health.probeFor(peer));
+                    }
+                });
+        transport.flush();
+    }
+
+    /// Returns for each peer whether it is connected and has passed the handshake.
+    Map<HostName, Boolean> peerConnectivity() {
+        var isConnectedByPeer = new LinkedHashMap<HostName, Boolean>();
+        for (var peerLink : hostLoop.peerLinks()) {
+            isConnectedByPeer.put(
+                    peerLink.peer().name,
+                    peerLink.isHandshakeComplete() && transport.isConnected(peerLink.peer().name));
+        }
+        return isConnectedByPeer;
+    }
+
+    /// Returns the fields of `/status.json` that describe health, leadership and lag.
+    Map<String, Object> statusFields() {
+        var fields = new LinkedHashMap<String, Object>();
+        boolean isLive = nowMillis() - lastProgressMillis < Health.TIMEOUT_MILLIS;
+        var problem = isLive ? health.problem() : Optional.of("host or disk stalled");
+        fields.put("live", isLive);
+        fields.put("serving", problem.isEmpty());
+        problem.ifPresent(text -> fields.put("problem", text));
+        hostLoop.host()
+                .replicaView()
+                .ifPresent(view -> {
+                    fields.put("leader", isLive && health.leadsMajority());
+                    if (!view.members().isEmpty()) {
+                        fields.put(
+                                "members",
+                                view.members().stream().map(HostName::toString).toList());
+                    }
+                    view.appliedIndex().ifPresent(index -> fields.put("appliedIndex", index));
+                });
+        fields.put("lag", health.lagByReplica());
+        var peers = peerConnectivity();
+        peers.replaceAll((peer, _) -> health.isResponsive(peer));
+        fields.put("peers", peers);
+        return fields;
+    }
+}
