@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 /// The size, workload and faults of the Raft model.
 ///
 /// @param servers the number of servers, including non-members
-/// @param clients each client's requests, separated by semicolons
+/// @param clients each client's requests, separated by semicolons. Redis commands are in
+///     upper case, and `&` joins them into a transaction
 /// @param terms the highest term
 /// @param candidates the only candidate of terms 1, 2, …; later terms allow any server
 /// @param crashes the maximum total number of crashes
@@ -35,7 +36,21 @@ public record Bounds(
     }
 
     List<String> requests(int client) {
-        return Splitter.on(';').trimResults().omitEmptyStrings().splitToList(clients.get(client));
+        return Splitter.on(';')
+                .trimResults()
+                .omitEmptyStrings()
+                .splitToStream(clients.get(client))
+                .map(Bounds::encode)
+                .toList();
+    }
+
+    private static String encode(String request) {
+        if (!Character.isUpperCase(request.charAt(0))) return request;
+        return KeyValueTransaction.encode(
+                Splitter.on('&')
+                        .splitToStream(request)
+                        .map(command -> Splitter.on(' ').omitEmptyStrings().splitToList(command))
+                        .toList());
     }
 
     private boolean asksFor(Class<? extends Command> kind) {
@@ -48,6 +63,11 @@ public record Bounds(
 
     boolean reads() {
         return asksFor(Command.Get.class);
+    }
+
+    /// Step logs of earlier releases contain reads that stay pending after their reply.
+    boolean checksReads() {
+        return reads() && !parameters.legacy();
     }
 
     boolean adds() {

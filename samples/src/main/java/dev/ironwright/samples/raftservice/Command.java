@@ -3,6 +3,7 @@ package dev.ironwright.samples.raftservice;
 import com.google.common.base.Splitter;
 
 import dev.ironwright.protocols.KeyValueRequest;
+import dev.ironwright.protocols.KeyValueTransaction;
 
 import java.util.Map;
 import java.util.Optional;
@@ -28,12 +29,17 @@ public sealed interface Command {
     /// A request with a binary key or value.
     record Binary(KeyValueRequest request) implements Command {}
 
+    /// Redis commands that execute atomically, encoded by [KeyValueTransaction].
+    record Transaction(String request, boolean writes) implements Command {}
+
     /// The store's contents after a command, and the command's result.
     record Done(Map<String, String> values, String result) {}
 
     static Command of(String text) {
         var binary = KeyValueRequest.parse(text);
         if (binary.isPresent()) return new Binary(binary.get());
+        var transaction = KeyValueTransaction.parse(text);
+        if (transaction.isPresent()) return new Transaction(text, transaction.get().writes());
         var words = Splitter.on(' ').limit(3).splitToList(text);
         if (words.size() == 3 && words.getFirst().equals("put")) {
             return new Put(words.get(1), words.get(2));
@@ -53,6 +59,12 @@ public sealed interface Command {
         return this instanceof Add || this instanceof Remove;
     }
 
+    /// Returns whether this is a binary request or a transaction that changes no key.
+    default boolean isEncodedRead() {
+        return this instanceof Binary binary && !binary.request().writes()
+                || this instanceof Transaction transaction && !transaction.writes();
+    }
+
     /// Executes the command. Only invalid membership changes reach this method.
     default Done execute(Map<String, String> values) {
         return switch (this) {
@@ -65,10 +77,23 @@ public sealed interface Command {
                     new Done(
                             after(request, values),
                             request.reply(Optional.ofNullable(values.get(request.key()))));
+            case Transaction transaction -> executeTransaction(transaction.request(), values);
             case Add(int server) -> new Done(values, "cannot add " + server);
             case Remove(int server) -> new Done(values, "cannot remove " + server);
             case Unknown(var text) -> new Done(values, "unknown: " + text);
         };
+    }
+
+    private static Done executeTransaction(String request, Map<String, String> values) {
+        var result = KeyValueTransaction.parse(request).orElseThrow().execute(values);
+        var next = Store.persistent(values);
+        for (var update : result.updates()) {
+            next =
+                    update.value().isPresent()
+                            ? next.plus(update.key(), update.value().get())
+                            : next.minus(update.key());
+        }
+        return new Done(next, result.reply());
     }
 
     private static Map<String, String> after(KeyValueRequest request, Map<String, String> values) {
@@ -79,6 +104,6 @@ public sealed interface Command {
 
     /// Returns the command of a pending read, which stores a text key or a whole binary request.
     static Command ofRead(String key) {
-        return KeyValueRequest.parse(key).isPresent() ? of(key) : new Get(key);
+        return KeyValueTransaction.parse(key).isPresent() ? of(key) : new Get(key);
     }
 }

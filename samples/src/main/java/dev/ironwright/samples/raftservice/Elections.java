@@ -16,13 +16,14 @@ import java.util.Set;
 public interface Elections {
 
     /// Becomes a candidate in the next term and requests votes.
-    private static Outcome<Server> standing(Server self, Local at) {
+    private static Outcome<Server> standing(Server self, Local at, Parameters parameters) {
         var next =
                 self.hearing(self.term() + 1)
                         .votingFor(at.self())
                         .with(Server::part, new Candidate(Set.of(at.self())));
         var log = next.log();
-        if (log.configuration().isMajority(Set.of(at.self()))) return Leading.begin(next, at);
+        if (log.configuration().isMajority(Set.of(at.self())))
+            return Leading.begin(next, at, parameters);
         return Outcome.to(next)
                 .broadcast(
                         log.configuration().others(at.self()),
@@ -36,11 +37,11 @@ public interface Elections {
         public Outcome<Server> step(Server self, Local at) {
             var log = self.log();
             if (self.leads()) return skip("leads");
-            if (!log.configuration().has(at.self())) return skip("is no member");
+            if (!self.mayCampaign(at.self(), parameters)) return skip("is no member");
             if (now < self.alarm()) return skip("may still hear from a leader");
             var next = self.with(Server::alarm, now + parameters.patience(at));
             if (!parameters.preVote() || log.configuration().isMajority(Set.of(at.self()))) {
-                return standing(next, at);
+                return standing(next, at, parameters);
             }
             return to(next.with(Server::part, new PreCandidate(Set.of(at.self()))))
                     .broadcast(
@@ -66,13 +67,13 @@ public interface Elections {
     }
 
     /// A server counts a pre-vote, and starts an election once it has a majority.
-    record CountPreVote() implements Receive<Server, PreVoteGranted> {
+    record CountPreVote(Parameters parameters) implements Receive<Server, PreVoteGranted> {
         @Override
         public Outcome<Server> step(Server self, Packet<PreVoteGranted> in, Local at) {
             if (!(self.part() instanceof PreCandidate(var votes))) return stay();
             if (in.message().term() != self.term()) return stay();
             var all = plus(votes, in.source());
-            if (self.log().configuration().isMajority(all)) return standing(self, at);
+            if (self.log().configuration().isMajority(all)) return standing(self, at, parameters);
             return to(self.with(Server::part, new PreCandidate(all)));
         }
     }
@@ -95,13 +96,14 @@ public interface Elections {
     }
 
     /// A candidate counts a vote, and becomes leader once it has a majority.
-    record CountVote() implements Receive<Server, VoteGranted> {
+    record CountVote(Parameters parameters) implements Receive<Server, VoteGranted> {
         @Override
         public Outcome<Server> step(Server self, Packet<VoteGranted> in, Local at) {
             if (!(self.part() instanceof Candidate(var votes))) return stay();
             if (in.message().term() != self.term()) return stay();
             var all = plus(votes, in.source());
-            if (self.log().configuration().isMajority(all)) return Leading.begin(self, at);
+            if (self.log().configuration().isMajority(all))
+                return Leading.begin(self, at, parameters);
             return to(self.with(Server::part, new Candidate(all)));
         }
     }

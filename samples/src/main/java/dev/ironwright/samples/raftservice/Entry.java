@@ -39,12 +39,12 @@ public record Entry(long term, Content content) {
     }
 
     /// Returns the leading entries, up to the one that reaches four million characters.
-    static List<Entry> fitting(List<Entry> entries) {
+    static List<Entry> fitting(List<Entry> entries, boolean legacy) {
         int count = 0;
         for (long length = 0; count < entries.size() && length < 4_000_000; count++) {
-            // Requests of earlier releases do not count, so their journals replay unchanged.
+            // Earlier releases did not count requests with low numbers.
             if (entries.get(count).content() instanceof Execute execute
-                    && execute.number() >= SessionTable.FIRST_EVICTABLE) {
+                    && (!legacy || execute.number() >= SessionTable.FIRST_EVICTABLE)) {
                 length += execute.text().length();
             }
         }

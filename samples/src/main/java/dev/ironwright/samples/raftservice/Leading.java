@@ -5,6 +5,7 @@ import static dev.ironwright.protocols.Values.mapOf;
 
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.samples.raftservice.Part.Follower;
 import dev.ironwright.samples.raftservice.Part.Leader;
 import dev.ironwright.samples.raftservice.Part.Progress;
@@ -19,25 +20,33 @@ final class Leading {
     private Leading() {}
 
     /// Becomes leader, appends a no-op entry and schedules an immediate heartbeat.
-    static Outcome<Server> begin(Server self, Local at) {
+    static Outcome<Server> begin(Server self, Local at, Parameters parameters) {
         var progress = new Progress(self.log().last() + 1, 0, 0);
         var leader = new Leader(mapOf(at.peers(), _ -> progress), 0, List.of());
         return append(
-                self.with(Server::part, leader).with(Server::alarm, 0L), new Entry.Begin(), at);
+                self.with(Server::part, leader).with(Server::alarm, 0L),
+                new Entry.Begin(),
+                at,
+                parameters);
     }
 
-    static Outcome<Server> append(Server self, Entry.Content content, Local at) {
-        return settle(self.with(Server::log, self.log().plus(new Entry(self.term(), content))), at);
+    static Outcome<Server> append(
+            Server self, Entry.Content content, Local at, Parameters parameters) {
+        return settle(
+                self.with(Server::log, self.log().plus(new Entry(self.term(), content))),
+                at,
+                parameters);
     }
 
     /// Commits, applies and replies to the entries on a majority. Steps down if it was removed.
-    static Outcome<Server> settle(Server self, Local at) {
+    static Outcome<Server> settle(Server self, Local at, Parameters parameters) {
         var next = self.committing(committed(self));
         var replies = replies(self, next);
         if (next.isRemoved(at.self())) {
             return answering(next.with(Server::part, new Follower()), replies);
         }
-        return answerReads(next, replies);
+        return answerReads(
+                SizeLimits.compacting(next, self.commitIndex(), parameters), replies, parameters);
     }
 
     /// Returns the leader's new commit index. It advances to the last entry that a majority
@@ -53,27 +62,37 @@ final class Leading {
 
     private static List<Outcome.Send> replies(Server before, Server after) {
         var replies = new ArrayList<Outcome.Send>();
+        var replayed = before;
         for (long index = before.commitIndex() + 1; index <= after.commitIndex(); index++) {
             if (after.log().at(index).content() instanceof Entry.Asked asked) {
-                after.store()
-                        .answer(asked.client(), asked.number())
-                        .ifPresent(it -> replies.add(new Outcome.Send(asked.client(), it)));
+                var reply = after.store().answer(asked.client(), asked.number());
+                if (reply.isPresent() && isDiscarded(reply.get())) {
+                    // Later entries of this batch may have displaced the reply from the cache.
+                    replayed = replayed.committing(index);
+                    reply = replayed.store().answer(asked.client(), asked.number());
+                }
+                reply.ifPresent(it -> replies.add(new Outcome.Send(asked.client(), it)));
             }
         }
         return replies;
     }
 
+    private static boolean isDiscarded(Reply reply) {
+        return reply.result().startsWith("!")
+                && reply.result().equals(SessionTable.discardedReply(reply.number()));
+    }
+
     /// Serves the reads for which a majority has confirmed leadership since they arrived.
-    private static Outcome<Server> answerReads(Server self, List<Outcome.Send> replies) {
+    private static Outcome<Server> answerReads(
+            Server self, List<Outcome.Send> replies, Parameters parameters) {
         var leader = self.leader();
         if (!self.knowsWhatIsCommitted()) return answering(self, replies);
-        long round =
-                leader.reachedByMajority(
-                        self.log().configuration(), leader.round(), Progress::round);
+        // The leader confirms itself without starting the round, which suffices for one voter.
+        long own = parameters.legacy() ? leader.round() : leader.round() + 1;
+        long round = leader.reachedByMajority(self.log().configuration(), own, Progress::round);
         var all = new ArrayList<>(replies);
         for (var read : leader.reads()) {
-            // Without peers, no response to the round will come. The read stays recorded,
-            // because stored journals contain the round that it starts.
+            // A legacy leader without peers replies, but keeps the read pending.
             if (read.round() <= round || leader.others().isEmpty()) {
                 var value = Command.ofRead(read.key()).execute(self.store().values()).result();
                 all.add(new Outcome.Send(read.client(), new Reply(read.number(), value)));

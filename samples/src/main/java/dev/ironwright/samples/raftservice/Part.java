@@ -83,6 +83,12 @@ public sealed interface Part {
         }
     }
 
+    /// A follower that has requested missing entries, and may receive a snapshot instead.
+    ///
+    /// @param index the index after which it needs entries
+    /// @param deadline the local time from which it repeats the request
+    record CatchingUp(long index, long deadline) implements Part {}
+
     /// A leader's replication progress for one follower.
     ///
     /// @param next the index of the next entry to send (nextIndex)

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 /// Raft (chapter 3), single-server membership changes (4.1 to 4.3, with the correction of
 /// 2015), snapshots (5), client sessions (6.3), reads that bypass the log (6.4) and pre-vote
 /// (9.6). Generated servers run the same actions.
-@KeyValueService
+@KeyValueService(transactions = true)
 @Replicated(Replacement.class)
 @CompatibleCode(current = "0a61c5682f629f8d", earlier = "1447248e3a23c9d8")
 public final class RaftService
-        implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Goals {
+        implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Availability, Goals {
 
     @Override
     public Setup setup(Bounds bounds) {

@@ -23,7 +23,9 @@ public interface Replication {
                 self.term(),
                 index - 1,
                 log.termAt(index - 1),
-                Entry.fitting(log.after(index - 1).stream().limit(parameters.batchSize()).toList()),
+                Entry.fitting(
+                        log.after(index - 1).stream().limit(parameters.batchSize()).toList(),
+                        parameters.legacy()),
                 self.commitIndex(),
                 round);
     }
@@ -62,11 +64,15 @@ public interface Replication {
             if (self.leads(append.term())) return stay();
             var next = self.hearing(append.term()).following(now, at, parameters);
             if (!next.log().precedes(append)) {
-                return to(next).send(
-                                in.source(), new Refused(next.term(), next.log().before(append)));
+                long index = next.log().before(append);
+                // All messages in flight fail alike, and each refusal could cost a snapshot.
+                if (append.term() == self.term() && self.awaitsEntries(index, now)) return stay();
+                return to(next.catchingUp(index, now, parameters))
+                        .send(in.source(), new Refused(next.term(), index));
             }
             long known = Math.min(append.commitIndex(), append.last());
-            return to(next.with(Server::log, next.log().copying(append)).committing(known))
+            next = next.with(Server::log, next.log().copying(append)).committing(known);
+            return to(SizeLimits.compacting(next, self.commitIndex(), parameters))
                     .send(in.source(), new Appended(next.term(), append.last(), append.round()));
         }
     }
@@ -80,19 +86,13 @@ public interface Replication {
             if (install.term() < self.term()) return stay();
             if (self.leads(install.term())) return stay();
             var next = self.hearing(install.term()).following(now, at, parameters);
-            if (install.last() > next.commitIndex()) {
-                next =
-                        next.with(Server::log, Log.after(install.snapshot()))
-                                .with(Server::store, install.snapshot().store());
-            }
-            return to(next).send(
-                            in.source(),
-                            new Appended(next.term(), install.last(), install.round()));
+            return to(next.installing(install.snapshot(), parameters))
+                    .send(in.source(), new Appended(next.term(), install.last(), install.round()));
         }
     }
 
     /// The leader records a follower's acknowledgement and advances the commit index.
-    record CountCopies() implements Receive<Server, Appended> {
+    record CountCopies(Parameters parameters) implements Receive<Server, Appended> {
         @Override
         public Outcome<Server> step(Server self, Packet<Appended> in, Local at) {
             var copied = in.message();
@@ -101,7 +101,7 @@ public interface Replication {
             var known = leader.progress(in.source());
             var next =
                     leader.withProgress(in.source(), known.hearing(copied.index(), copied.round()));
-            return Leading.settle(self.with(Server::part, next), at);
+            return Leading.settle(self.with(Server::part, next), at, parameters);
         }
     }
 

@@ -37,13 +37,17 @@ public interface Requests {
             if (command instanceof Command.Get(var key) && command.equals(Command.ofRead(key))) {
                 return read(self, in, key, at);
             }
-            if (command instanceof Command.Binary(var binary) && !binary.writes()) {
+            if (command.isEncodedRead()) {
                 return read(self, in, request.command(), at);
             }
             var members = changed(self.log().configuration().members(), command, at);
             if (members.isPresent()) return change(self, in, members.get(), at);
+            if (SizeLimits.isLogFull(self, parameters)) return skip("too much is uncommitted");
             return Leading.append(
-                    self, new Entry.Execute(in.source(), request.number(), request.command()), at);
+                    self,
+                    new Entry.Execute(in.source(), request.number(), request.command()),
+                    at,
+                    parameters);
         }
 
         /// Handles a retry: repeats the stored reply if the request has already been applied.
@@ -57,7 +61,7 @@ public interface Requests {
         /// Starts a read. It is not logged, but waits until a majority confirms the leader.
         private Outcome<Server> read(Server self, Packet<Request> in, String key, Local at) {
             long number = in.message().number();
-            // Without peers, no response to a round will trigger another reply to a retry.
+            // Only a legacy leader without peers has pending reads that it has served.
             if (self.leader().others().isEmpty()
                     && self.knowsWhatIsCommitted()
                     && self.leader().isReading(in.source(), number)) {
@@ -65,8 +69,9 @@ public interface Requests {
                 return to(self).send(in.source(), new Reply(number, value));
             }
             if (self.leader().isReading(in.source(), number)) return stay();
+            if (SizeLimits.areReadsFull(self, parameters)) return skip("too many reads wait");
             var leader = self.leader().reading(in.source(), number, key);
-            return Leading.settle(self.with(Server::part, leader), at);
+            return Leading.settle(self.with(Server::part, leader), at, parameters);
         }
 
         /// Adds or removes one server. The leader must first commit an entry in its own term.
@@ -80,7 +85,10 @@ public interface Requests {
                 return skip("the new server lacks too much");
             }
             return Leading.append(
-                    self, new Entry.Members(in.source(), in.message().number(), members), at);
+                    self,
+                    new Entry.Members(in.source(), in.message().number(), members),
+                    at,
+                    parameters);
         }
     }
 

@@ -56,8 +56,11 @@ public record Server(
 
     /// Whether this request of a client was applied, or waits in the log for that.
     boolean hasSeen(HostId client, long number) {
-        return store.hasApplied(client, number)
-                || log.after(commitIndex()).stream().anyMatch(it -> it.answers(client, number));
+        if (store.hasApplied(client, number)) return true;
+        for (long index = commitIndex() + 1; index <= log.last(); index++) {
+            if (log.at(index).answers(client, number)) return true;
+        }
+        return false;
     }
 
     /// Becomes a follower if the term is newer. A deposed leader may start an election
@@ -76,6 +79,33 @@ public record Server(
         return with(Server::part, new Follower())
                 .with(Server::trustsUntil, now + parameters.electionTimeout())
                 .with(Server::alarm, now + parameters.patience(at));
+    }
+
+    /// Waits for the entries after an index. A snapshot delays the heartbeats behind it, so the
+    /// server neither starts nor supports a pre-vote in the meantime.
+    Server catchingUp(long index, long now, Parameters parameters) {
+        if (parameters.catchUpTimeout() == 0) return this;
+        long deadline = now + parameters.catchUpTimeout();
+        return with(Server::part, new Part.CatchingUp(index, deadline))
+                .with(Server::trustsUntil, trustsUntil + parameters.catchUpTimeout())
+                .with(Server::alarm, alarm + parameters.catchUpTimeout());
+    }
+
+    /// Returns whether the server has recently requested the entries after an index.
+    boolean awaitsEntries(long index, long now) {
+        return part instanceof Part.CatchingUp request
+                && request.index() <= index
+                && now < request.deadline();
+    }
+
+    /// Installs a snapshot. A log that contains the snapshot's last entry is kept, because the
+    /// leader may have counted its later entries.
+    Server installing(Snapshot snapshot, Parameters parameters) {
+        long index = snapshot.index();
+        if (index <= commitIndex()) return this;
+        boolean matches = index < log.last() && log.termAt(index) == snapshot.term();
+        var next = matches && !parameters.legacy() ? log.forgetting(index) : Log.after(snapshot);
+        return with(Server::log, next).with(Server::store, snapshot.store());
     }
 
     Server votingFor(HostId candidate) {
@@ -98,6 +128,18 @@ public record Server(
 
     Snapshot snapshot() {
         return new Snapshot(log.termAt(commitIndex()), log.configurationAt(commitIndex()), store);
+    }
+
+    /// Returns whether the server may start an election. Until its removal is committed, it may
+    /// have the only log that can win one, although its own vote does not count.
+    boolean mayCampaign(HostId self, Parameters parameters) {
+        if (log.configuration().has(self)) return true;
+        return !parameters.legacy() && isLeaving(self);
+    }
+
+    private boolean isLeaving(HostId self) {
+        long change = log.configuration().index();
+        return change > commitIndex() && log.configurationAt(change - 1).has(self);
     }
 
     /// True when it knows that it is no member any more.

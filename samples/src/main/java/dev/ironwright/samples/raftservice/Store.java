@@ -66,6 +66,10 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
         var session = new Session(asked.number(), done.result());
         var next = persistent(sessions).plus(asked.client(), session);
         if (next.size() > sessions.size()) next = next.minusAll(table(next).evictions());
+        for (var client : table(next).repliesToDiscard(asked.client(), Session::result)) {
+            long number = session(client).orElseThrow().number();
+            next = next.plus(client, new Session(number, SessionTable.discardedReply(number)));
+        }
         return new Store(applied + 1, done.values(), next);
     }
 

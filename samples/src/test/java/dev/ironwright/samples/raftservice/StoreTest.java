@@ -40,6 +40,6 @@ class StoreTest {
     @Test
     void aBatchOfLargeEntriesFitsIntoAMessage() {
         var largeEntry = put(0, FIRST, "x".repeat(3_000_000));
-        assertEquals(2, Entry.fitting(List.of(largeEntry, largeEntry, largeEntry)).size());
+        assertEquals(2, Entry.fitting(List.of(largeEntry, largeEntry, largeEntry), false).size());
     }
 }
