@@ -76,6 +76,7 @@ abstract class SeededBugsTest {
             paxos:own-value
             paxos:small-quorum
             raft-service:applies-twice
+            raft-service:conditional-writes
             raft-service:reads-at-once
             raft-service:reads-too-early
             raft:commits-unseen

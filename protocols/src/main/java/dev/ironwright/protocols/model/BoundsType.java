@@ -343,6 +343,19 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         return settings;
     }
 
+    /// Completes a server's recorded settings with the [Running#before] values of parameters
+    /// that were added later. Empty settings were not recorded by a server, and stay empty.
+    public Map<String, String> withAddedParameters(Map<String, String> recordedSettings) {
+        var settings = new LinkedHashMap<>(recordedSettings);
+        for (var component : Records.components(parameters().orElse(record))) {
+            var running = component.getAnnotation(Running.class);
+            if (running != null && !running.before().isEmpty() && !recordedSettings.isEmpty()) {
+                settings.putIfAbsent(component.getName(), running.before());
+            }
+        }
+        return settings;
+    }
+
     /// Returns the bounds that configure servers: the parameters if declared, otherwise all
     /// bounds.
     public List<Bound> configuration() {

@@ -18,7 +18,9 @@ import java.util.stream.Collectors;
 /// (9.6). Generated servers run the same actions.
 @KeyValueService(transactions = true)
 @Replicated(Replacement.class)
-@CompatibleCode(current = "0a61c5682f629f8d", earlier = "1447248e3a23c9d8")
+@CompatibleCode(
+        current = "12231cebd0ee7d5e",
+        earlier = {"1447248e3a23c9d8", "57156e0adb0aff9a"})
 public final class RaftService
         implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Availability, Goals {
 

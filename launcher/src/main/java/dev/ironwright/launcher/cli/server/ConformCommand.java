@@ -176,6 +176,9 @@ public final class ConformCommand implements Command {
                     GeneratedServers.cached(compiledModel, cacheFolder)
                             .extend(compiledModel, appSourceFile, cacheFolder);
         }
+        modelChoice =
+                modelChoice.withFallbackSettings(
+                        compiledModel.model().bounds().withAddedParameters(logs.boundSettings()));
         var loadedModel = modelChoice.load(compiledModel);
         var boundSettings = new LinkedHashMap<>(modelChoice.fallbackSettings());
         boundSettings.putAll(modelChoice.boundSettings());
