@@ -40,6 +40,8 @@ import java.util.stream.IntStream;
 /// @param recordsHistory whether to record the client history and check linearizability
 /// @param lossy whether to check liveness on a lossy network instead of a duplicating one
 /// @param underWay the maximum number of packets in flight to a host on a lossy network
+/// @param callers the number of clients that route requests as running clients do
+/// @param outage whether each caller may lose contact with one host
 public record Bounds(
         @Default("2") @Range(min = 1, max = 5) int hosts,
         @Default("1") @Range(min = 0, max = 3) int clients,
@@ -62,9 +64,11 @@ public record Bounds(
         @Default("false") boolean remembersDeliveries,
         @Default("false") boolean recordsHistory,
         @Default("false") boolean lossy,
-        @Default("2") @Range(min = 1, max = 9) int underWay) {
+        @Default("2") @Range(min = 1, max = 9) int underWay,
+        @Default("0") @Range(min = 0, max = 3) int callers,
+        @Default("false") boolean outage) {
 
-    /// @throws IllegalArgumentException when the keys are not in order
+    /// @throws IllegalArgumentException when the keys are not in order, or the bounds conflict
     public Bounds {
         keys = List.copyOf(keys);
         values = List.copyOf(values);
@@ -72,6 +76,22 @@ public record Bounds(
             throw new IllegalArgumentException(
                     "keys are in order: keys=%s; write them as in 1,2,3".formatted(keys));
         }
+        if (callers > 0 && (clients > 0 || recordsHistory)) {
+            throw new IllegalArgumentException(
+                    "callers have a history of their own; set clients=0 and recordsHistory=false");
+        }
+    }
+
+    boolean hasCallers() {
+        return callers > 0;
+    }
+
+    boolean hasOutage() {
+        return hasCallers() && outage;
+    }
+
+    boolean movesDuringOutage() {
+        return hasOutage() && moves() && gets + sets > 0;
     }
 
     /// Whether clients ask for anything.

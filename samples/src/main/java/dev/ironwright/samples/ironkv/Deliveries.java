@@ -11,6 +11,7 @@ import dev.ironwright.protocols.history.KeyValueMap;
 import dev.ironwright.protocols.history.Sequential;
 import dev.ironwright.samples.ironkv.KvMessage.Delegate;
 
+import java.util.Optional;
 import java.util.Set;
 
 /// Ghost state that records first deliveries, duplicates, retransmissions and the client
@@ -32,12 +33,28 @@ public record Deliveries(
                 Set.of(),
                 Set.of(),
                 Set.of(),
-                History.of(bounds.recordsHistory() ? bounds.clients() : 0));
+                History.of(bounds.recordsHistory() ? bounds.clients() : bounds.callers()));
     }
 
     @Override
     public Deliveries after(HostStep step) {
+        if (step.host().role().equals("caller")) return with(Deliveries::history, called(step));
         return step.host().role().equals("client") ? heard(step) : delivered(step);
+    }
+
+    private History called(HostStep step) {
+        int caller = step.host().index();
+        if (step.action() instanceof CallerActions.Call call) {
+            var proposal = Optional.of(step.host().toString()).filter(_ -> call.writes());
+            return history.invoked(caller, new CallerClaims.Access(call.key(), proposal));
+        }
+        if (step.action() instanceof CallerActions.Route route
+                && route.completes()
+                && step.received().orElseThrow().message() instanceof SingleMessage last
+                && last.m() instanceof KvMessage.TransactionReply(var text)) {
+            return history.returned(caller, text.replace("\r\n", " ").strip());
+        }
+        return history;
     }
 
     private Deliveries heard(HostStep step) {

@@ -19,10 +19,12 @@ public final class IronKv
         implements Protocol<Bounds>,
                 HostActions,
                 ClientActions,
+                CallerActions,
                 DelegationInvariants,
                 DeliveryInvariants,
                 DeliveryLiveness,
                 ServiceClaims,
+                CallerClaims,
                 Goals,
                 Pictures {
 
@@ -34,7 +36,11 @@ public final class IronKv
                         .hosts(Host.class, bounds.hosts(), at -> Outcome.to(root))
                         .hosts(Client.class, bounds.clients(), at -> Outcome.to(Client.FIRST))
                         .hosts(Administrator.class, 1, at -> Outcome.to(Administrator.FIRST))
-                        .programs(Visitor.class, Client.class, Administrator.class)
+                        .hosts(
+                                Caller.class,
+                                bounds.callers(),
+                                at -> Outcome.to(Caller.initially(at.self(), bounds.servers())))
+                        .programs(Visitor.class, Client.class, Administrator.class, Caller.class)
                         .ghost(Deliveries.none(bounds));
         // A history lists its clients by number.
         if (!bounds.recordsHistory()) {

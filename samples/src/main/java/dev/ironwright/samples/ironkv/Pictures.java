@@ -60,6 +60,21 @@ interface Pictures {
         }
     }
 
+    /// Draws the host that a caller waits for, and the one that it cannot reach.
+    record CallerPicture(At<Caller> caller) implements Picture {
+        @Override
+        public Shape shape() {
+            var router = caller.state().router();
+            var activity = router.target().map(it -> "awaits " + it).orElse("locates the owner");
+            return column(
+                    router.pending().isPresent() ? box(activity) : text("idle"),
+                    caller.state()
+                            .unreachable()
+                            .map(it -> text("cannot reach " + it))
+                            .orElse(nothing()));
+        }
+    }
+
     /// Draws the number of moves that the administrator has requested.
     record AdministratorPicture(At<Administrator> administrator) implements Picture {
         @Override

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Routes a client's requests to the owners of their keys, without depending on other hosts.
-/// Running clients use it through `Visitor`, and the model checker through `Caller`.
+/// Running clients use it through [Visitor], and the model checker through [Caller].
 ///
 /// A request goes only to a host that has itself reported owning the key. A write stays with
 /// that host until the host executes or declines it, and is therefore executed at most once.
