@@ -45,6 +45,8 @@ abstract class SeededBugsTest {
             """
             abd-register:hasty-readers
             abd-register:one-register
+            iron-kv:conditional-writes
+            iron-kv:host-down
             iron-kv:moves-twice
             iron-kv:one-map
             iron-kv:round-robin

@@ -95,6 +95,27 @@ class RedisServicesTest {
 
     @Tag("integration")
     @Test
+    void ironKvServesAClientWithStaleRoutesWhileTheFirstHostIsDown() throws Exception {
+        generate("iron-kv");
+        configure("");
+        restart();
+        var timeout = Duration.ofMinutes(1);
+        try (var client = Client.connect(code, configuration)) {
+            assertEquals("1", new String(client.ask("5=1".getBytes(UTF_8), timeout), UTF_8));
+            assertEquals("host2 has [0, 9)", ask("move 0 9 host2"));
+            servers.removeFirst().close();
+            long deadline = System.nanoTime() + timeout.toNanos();
+            while (!client.problems().containsKey(configuration.servers().getFirst())) {
+                assertTrue(System.nanoTime() < deadline, "the connection stays open");
+                Thread.sleep(1);
+            }
+            assertEquals("2", new String(client.ask("5=2".getBytes(UTF_8), timeout), UTF_8));
+        }
+        assertEquals("2", ask("5"));
+    }
+
+    @Tag("integration")
+    @Test
     void ironKvTraceFileFromAnEarlierReleaseStillReplays() throws Exception {
         var trace = Path.of(getClass().getResource("released-iron-kv.itf.json").toURI());
         var run = Run.of("trace", trace.toString());

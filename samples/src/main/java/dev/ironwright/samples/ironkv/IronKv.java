@@ -14,7 +14,7 @@ import dev.ironwright.protocols.Setup;
 /// two, and a request to the wrong host is redirected. Messages are numbered, acknowledged and
 /// retransmitted, because the network may lose, duplicate, delay and reorder packets.
 @KeyValueService(transactions = true)
-@CompatibleCode(current = "0a18c428411be8da", earlier = "c385d1dfd6adf2c5")
+@CompatibleCode(current = "8522bdc9b2fdfe47", earlier = "c385d1dfd6adf2c5")
 public final class IronKv
         implements Protocol<Bounds>,
                 HostActions,

@@ -41,7 +41,9 @@ class IronKvTest {
         var report = check(Model.of(IronKv.class), Map.of());
         assertInstanceOf(Verdict.Holds.class, report.verdict());
         assertEquals(76_861, report.census().distinct());
-        assertEquals(List.of("Forge", "TimeoutReceive"), neverEnabled(report));
+        assertEquals(
+                List.of("Call", "Forge", "LoseHost", "Retry", "Route", "TimeoutReceive"),
+                neverEnabled(report));
     }
 
     /// Each goal is listed with the number of steps in its shortest trace.
@@ -79,11 +81,13 @@ class IronKvTest {
     }
 
     @Test
-    void roundRobinVariantHoldsAndOnlyForgeAndRequestGetAreNeverEnabled() {
+    void roundRobinVariantHoldsAndOnlyDisabledFeaturesAreNeverEnabled() {
         var loaded = Loader.load("iron-kv:round-robin");
         var report = check(loaded.model(), loaded.variant().orElseThrow().settings());
         assertInstanceOf(Verdict.Holds.class, report.verdict());
-        assertEquals(List.of("Forge", "RequestGet"), neverEnabled(report));
+        assertEquals(
+                List.of("Call", "Forge", "LoseHost", "RequestGet", "Retry", "Route"),
+                neverEnabled(report));
     }
 
     @Tag("long")

@@ -1,0 +1,74 @@
+package dev.ironwright.runtime.internal.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import dev.ironwright.runtime.ClientSession;
+import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostName;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+final class ClientSessionsTest {
+
+    private static final HostName SERVER = new HostName("host", 0);
+
+    private final List<HostName> suspects = new ArrayList<>();
+    private final ClientSession inner =
+            new ClientSession() {
+                @Override
+                public List<Host.Sent> ask(byte[] request) {
+                    return List.of(new Host.Sent(SERVER, request));
+                }
+
+                @Override
+                public List<Host.Sent> askAgain() {
+                    return List.of();
+                }
+
+                @Override
+                public void suspect(HostName server) {
+                    suspects.add(server);
+                }
+
+                @Override
+                public Heard hear(HostName sender, byte[] message) {
+                    return new Heard(Optional.of(message), List.of());
+                }
+            };
+
+    @Test
+    void onlyASilentServerIsSuspected() {
+        var tracker = new RequestTracker(new RegisteredSession(inner), _ -> true);
+        for (long millis : List.of(0L, 400L, 800L, 1400L)) {
+            assertEquals(List.of(), suspects);
+            var request = new RequestTracker.PendingRequest(new byte[1], new CompletableFuture<>());
+            tracker.startRequest(request, millis * 1_000_000);
+            assertNotNull(tracker.receive(SERVER, new byte[1], millis * 1_000_000));
+        }
+        assertEquals(List.of(SERVER), suspects);
+    }
+
+    @Test
+    void largeRequestsDoNotAccumulateForAnAbsentServer() {
+        var session = new RegisteredSession(inner);
+        for (int request = 0; request < 5; request++) {
+            var _ = session.ask(new byte[100_000]);
+        }
+        assertEquals(1, session.hear(SERVER, SessionEnvelope.OPENED.emptyFrame()).next().size());
+    }
+
+    @Test
+    void onlyALargeReplyIsAcknowledgedAtOnce() {
+        var session = new ReliableSession(inner, List.of(SERVER));
+        var server = new SessionChannel(0);
+        assertEquals(0, session.hear(SERVER, server.enqueueAndEncode(new byte[1])).next().size());
+        var acks = session.hear(SERVER, server.enqueueAndEncode(new byte[100_000])).next();
+        assertEquals(2, SessionFrame.read(acks.getFirst().message()).lastAckedSequence());
+    }
+}
