@@ -88,7 +88,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         this.counters = counters;
         toleratesLoss = setup.code().toleratesLoss();
 
-        retryFilter = new RetryFilter(transport::hasQueuedReply);
+        retryFilter = new RetryFilter(this::hasUnsentReply);
         sessionExpiry = new SessionExpiry(host, transport);
         hostTurn = new HostActionRunner(host, setup.code(), options, counters);
         for (var peer : host.peers()) {
@@ -268,6 +268,10 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
         counters.add(Count.CLIENT_PACKETS, deliveredCount);
         return deliveredCount > 0;
+    }
+
+    private boolean hasUnsentReply(HostName client) {
+        return transport.hasQueuedReply(client) || heldFrames.hasFrameTo(client) || host.pendingReplies().stream().anyMatch(reply -> reply.to().equals(client));
     }
 
     private void reportOversizedMessages() {

@@ -16,6 +16,10 @@ public final class HeldFrames {
         frames.add(new Host.Sent(recipient, frame));
     }
 
+    public boolean hasFrameTo(HostName recipient) {
+        return frames.stream().anyMatch(frame -> frame.to().equals(recipient));
+    }
+
     /// Drops the frames built for a server's previous connection.
     public void dropFramesTo(HostName recipient) {
         frames.removeIf(frame -> frame.to().equals(recipient));

@@ -25,6 +25,9 @@ public final class RetryFilter {
     private final int[] requestHashes = new int[SLOT_COUNT];
     private final long[] quietUntilMillis = new long[SLOT_COUNT];
 
+    /// A follower replies without having seen the request, so its next request may be a retry.
+    private final boolean[] repliedUnasked = new boolean[SLOT_COUNT];
+
     public RetryFilter(Predicate<HostName> hasQueuedReply) {
         this.hasQueuedReply = hasQueuedReply;
         Arrays.fill(quietUntilMillis, NO_LARGE_REPLY);
@@ -49,19 +52,28 @@ public final class RetryFilter {
             quietUntilMillis[slot] = NO_RETRY_YET;
             return true;
         }
+        boolean mayBeRetry = !isLarge && clientIds[slot] == client.index() && repliedUnasked[slot];
+        if (mayBeRetry && hasQueuedReply.test(client)) {
+            return false;
+        }
         clientIds[slot] = client.index();
         requestHashes[slot] = hash;
+        repliedUnasked[slot] = false;
         quietUntilMillis[slot] = NO_LARGE_REPLY;
         return true;
     }
 
     /// Records that the host has produced a reply.
     public void onReply(HostName client, int replyBytes) {
+        if (replyBytes < LARGE_BYTES) {
+            return;
+        }
         int slot = client.index() & (SLOT_COUNT - 1);
-        if (replyBytes >= LARGE_BYTES
-                && clientIds[slot] == client.index()
-                && quietUntilMillis[slot] == NO_LARGE_REPLY) {
+        if (clientIds[slot] == client.index() && quietUntilMillis[slot] == NO_LARGE_REPLY) {
             quietUntilMillis[slot] = NO_RETRY_YET;
+        } else {
+            clientIds[slot] = client.index();
+            repliedUnasked[slot] = true;
         }
     }
 }

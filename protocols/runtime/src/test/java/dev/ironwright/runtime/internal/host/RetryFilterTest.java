@@ -35,4 +35,13 @@ class RetryFilterTest {
         filter.onReply(CLIENT, 1 << 20);
         assertTrue(filter.admits(CLIENT, new byte[] {2}, 2));
     }
+
+    @Test
+    void followerIgnoresTheFirstCopyOfARequestWhileItsReplyIsQueued() {
+        filter.onReply(CLIENT, 1 << 20);
+        isReplyQueued = true;
+        assertFalse(filter.admits(CLIENT, REQUEST, 0));
+        isReplyQueued = false;
+        assertTrue(filter.admits(CLIENT, REQUEST, 1));
+    }
 }
