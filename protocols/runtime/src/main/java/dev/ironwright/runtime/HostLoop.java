@@ -271,7 +271,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
     }
 
     private boolean hasUnsentReply(HostName client) {
-        return transport.hasQueuedReply(client) || heldFrames.hasFrameTo(client) || host.pendingReplies().stream().anyMatch(reply -> reply.to().equals(client));
+        return transport.hasQueuedReply(client)
+                || heldFrames.hasFrameTo(client)
+                || host.pendingReplies().stream().anyMatch(reply -> reply.to().equals(client));
     }
 
     private void reportOversizedMessages() {

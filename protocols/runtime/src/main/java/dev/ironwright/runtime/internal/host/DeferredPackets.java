@@ -16,6 +16,9 @@ final class DeferredPackets {
 
     private static final int MAX_SHORT_QUEUE_SIZE = 8;
 
+    /// Each retry decodes a large packet again.
+    private static final int MAX_SHORT_QUEUE_BYTES = 1 << 18;
+
     /// A packet that was skipped after this pause, in milliseconds, is stale.
     private static final long MAX_RETRY_DELAY_MILLIS = 1024;
 
@@ -126,7 +129,7 @@ final class DeferredPackets {
     }
 
     private boolean isQueueShort() {
-        return packets.size() <= MAX_SHORT_QUEUE_SIZE;
+        return packets.size() <= MAX_SHORT_QUEUE_SIZE && totalBytes <= MAX_SHORT_QUEUE_BYTES;
     }
 
     int indexOf(DeferredPacket packet) {
