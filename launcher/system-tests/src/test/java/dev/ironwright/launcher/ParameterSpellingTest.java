@@ -28,15 +28,19 @@ class ParameterSpellingTest {
 
                 record Bulb(boolean lit) {}
 
+                record Flash() implements Message {}
+
                 @Override
                 public Setup setup(Bounds bounds) {
-                    return new Setup().hosts(Bulb.class, 2, at -> Outcome.to(new Bulb(false)));
+                    return new Setup()
+                            .hosts(Bulb.class, 2, at -> Outcome.to(new Bulb(false)))
+                            .over(Network.UNORDERED);
                 }
 
                 record Light() implements HostAction<Bulb> {
                     @Override
                     public Outcome<Bulb> step(Bulb self, Local at) {
-                        return to(new Bulb(true));
+                        return to(new Bulb(true)).send(at.next(), new Flash());
                     }
                 }
             }
