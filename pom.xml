@@ -72,10 +72,12 @@
     <ikonli.version>12.4.0</ikonli.version>
     <javafx.version>26.0.2</javafx.version>
     <javaparser.version>3.28.2</javaparser.version>
+    <jedis.version>8.0.2</jedis.version>
     <jimfs.version>1.3.1</jimfs.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <microraft.version>0.7</microraft.version>
     <nullaway.version>0.14.3</nullaway.version>
     <netty.version>4.2.21.Final</netty.version>

@@ -74,6 +74,7 @@ class RedisServicesTest {
         var error = assertThrows(BadConfigurationException.class, () -> configure(""));
         assertTrue(error.getMessage().endsWith("use set.application = key_value"));
         exercise("set.application = key_value", "9=", "9");
+        exerciseLibraries();
     }
 
     @Tag("integration")
@@ -81,6 +82,7 @@ class RedisServicesTest {
     void raftServiceStoresBinaryValuesThroughTheRedisProtocol() throws Exception {
         generate("raft-service");
         exercise("set.electionTimeout = 400", "put 9 ", "get 9");
+        exerciseLibraries();
     }
 
     @Test
@@ -91,6 +93,9 @@ class RedisServicesTest {
         compareWithMap();
         assertEquals("12", ask("9=12"));
         assertEquals(bulk("12"), exchange("GET 9\n"));
+        var replies = exchange("SET 8 1\nMULTI\nINCR 8\nINCR 9\nEXEC\nMSET 8 0 9 0\n");
+        assertTrue(replies.matches("(\\+.*\r\n){4}(-CROSSSLOT.*\r\n){2}"), replies);
+        assertEquals(":2\r\n:13\r\n:2\r\n", exchange("INCR 8\nINCR 9\nDEL 8 9 10\n"));
     }
 
     @Tag("integration")
@@ -133,6 +138,12 @@ class RedisServicesTest {
         compareWithMap();
     }
 
+    private void exerciseLibraries() {
+        int port = configuration.redisPort(configuration.servers().getLast());
+        RedisLibraries.assertJedisWorks(port);
+        RedisLibraries.assertLettuceWorks(port);
+    }
+
     private void compareWithMap() throws IOException {
         var commands = new StringBuilder();
         var replies = new StringBuilder();
@@ -149,6 +160,13 @@ class RedisServicesTest {
                 expected.put(key, step % 5 == 0 ? new String(noise, ISO_8859_1) : word());
                 commands.append("*3\r\n" + bulk("SET") + bulk(key) + bulk(expected.get(key)));
                 replies.append("+OK\r\n");
+                if (step % 4 == 0) {
+                    var value = word();
+                    var previous = bulk(expected.put(key, value));
+                    commands.append("*6\r\n" + bulk("SET") + bulk(key) + bulk(value));
+                    commands.append(bulk("IFEQ") + previous + bulk("GET"));
+                    replies.append(previous);
+                }
             }
         }
         assertEquals(replies.toString(), exchange(commands.toString()));
