@@ -22,6 +22,7 @@ final class Backtracker {
     private final Deque<Choice> choices = new ArrayDeque<>();
     private final Map<Long, Set<Object>> deadEndsByDepth = new HashMap<>();
     private boolean hasAbandonedChoice;
+    private boolean isRestricted;
 
     /// @param snapshot returns a value that determines how the search can continue
     Backtracker(UndoLog undoLog, Supplier<Object> snapshot) {
@@ -38,7 +39,7 @@ final class Backtracker {
         first.run();
         while (hasChoices()
                 && undoLog.position() - choices.getFirst().undoPosition > MAX_UNDO_ENTRIES) {
-            hasAbandonedChoice |= choices.removeFirst().alternatives.hasNext();
+            hasAbandonedChoice |= choices.removeFirst().alternatives.hasNext() || isRestricted;
         }
         undoLog.discardBefore(hasChoices() ? choices.getFirst().undoPosition : undoLog.position());
     }
@@ -56,6 +57,18 @@ final class Backtracker {
             choices.removeLast();
         }
         return false;
+    }
+
+    /// Returns to the state before the oldest open choice, and forgets all choices and dead ends.
+    ///
+    /// @param restricts whether the new search omits executions, so that its failures are not final
+    void restart(boolean restricts) {
+        if (hasChoices()) {
+            undoLog.revertTo(choices.getFirst().undoPosition);
+        }
+        choices.clear();
+        deadEndsByDepth.clear();
+        isRestricted = restricts;
     }
 
     boolean isKnownDeadEnd(long depth) {

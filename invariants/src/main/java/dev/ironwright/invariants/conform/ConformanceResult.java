@@ -1,12 +1,14 @@
 package dev.ironwright.invariants.conform;
 
 import dev.ironwright.invariants.StateClaims.Violation;
+import dev.ironwright.protocols.HostId;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// The result of checking the step logs of a running system against its model.
 public sealed interface ConformanceResult {
@@ -18,6 +20,8 @@ public sealed interface ConformanceResult {
     /// @param notCompared everything that at least one line left undetermined
     /// @param skippedClaims the reason for each claim that was never or no longer checked
     /// @param sampledClaims the claims that were checked on only some steps
+    /// @param unloggedHosts the hosts without a log, except a service's clients
+    /// @param hasGuesses whether the search chose among several events that fit a line
     record CheckCoverage(
             int hostCount,
             long acceptedStepCount,
@@ -25,7 +29,32 @@ public sealed interface ConformanceResult {
             long checkedStateCount,
             List<String> notCompared,
             Map<String, String> skippedClaims,
-            List<String> sampledClaims) {
+            List<String> sampledClaims,
+            List<HostId> unloggedHosts,
+            boolean hasGuesses) {
+
+        /// Returns the sentences that qualify a verdict, each with a leading space.
+        public String qualifications(boolean isViolation) {
+            var text =
+                    unloggedHosts.isEmpty()
+                            ? ""
+                            : unloggedHosts.stream()
+                                    .map(HostId::toString)
+                                    .collect(
+                                            Collectors.joining(
+                                                    ", ",
+                                                    " There is no log of ",
+                                                    ", whose steps were not checked."));
+            if (!hasGuesses || claimCount == 0) {
+                return text;
+            }
+            return text
+                    + (isViolation
+                            ? " This execution uses guessed values, so the real run may differ. Log"
+                                    + " the omitted values to confirm the violation."
+                            : " Omitted values were guessed, so claims were checked on one of"
+                                    + " possibly several fitting executions.");
+        }
 
         /// Returns the claims that timed out and were skipped from then on.
         public List<String> timedOutClaimNames() {

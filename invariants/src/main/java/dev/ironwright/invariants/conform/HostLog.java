@@ -2,10 +2,12 @@ package dev.ironwright.invariants.conform;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Receive;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +46,9 @@ final class HostLog {
     final boolean isGenerated;
     final LogEntry header;
     final Set<Packet<?>> inbox = new LinkedHashSet<>();
+
+    /// The keys that would narrow the search, and that some step omits in whole or in part.
+    final Set<String> omittedKeys = new HashSet<>();
 
     /// The candidates for the pending line that have already failed: its sleep set.
     Set<Candidate> excluded = Set.of();
@@ -87,8 +92,31 @@ final class HostLog {
         file.advanceToNextLine();
         if (file.currentLine() != null) {
             lastReplayed.next = new Line(decodeCurrentLine());
+            recordOmittedKeys(pendingLine());
         }
         return hasPendingLine();
+    }
+
+    private void recordOmittedKeys(LogEntry line) {
+        if (line.kind() != LogEntry.Kind.STEP) {
+            return;
+        }
+        if (line.omitsParameters()) {
+            omittedKeys.add("parameters");
+        }
+        if (line.sent().isEmpty()) {
+            omittedKeys.add("sent");
+        }
+        if (line.hasAction(Receive.class)
+                && line.received().flatMap(LoggedPacket::exact).isEmpty()) {
+            omittedKeys.add("received");
+        }
+        if (line.fields().values().isEmpty() && line.fields().unchanged().isEmpty()) {
+            omittedKeys.add("state");
+        }
+        if (line.timestampMillis() == 0) {
+            omittedKeys.add("time");
+        }
     }
 
     boolean hasPendingLine() {

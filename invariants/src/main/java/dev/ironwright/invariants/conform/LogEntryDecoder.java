@@ -45,11 +45,6 @@ import java.util.stream.Stream;
 /// Validates and decodes the lines of one host's log, in order, and records their omissions.
 final class LogEntryDecoder {
 
-    private static final Set<String> KEYS =
-            Set.of(
-                    "host protocol bounds state step time action parameters received sent changed kept delivery"
-                            .split(" "));
-
     private final Instance instance;
     private final HostId host;
     private final Class<?> stateType;
@@ -141,7 +136,7 @@ final class LogEntryDecoder {
 
     private void readCommonKeys(JsonObject line) {
         for (var key : line.keySet()) {
-            if (!KEYS.contains(key)) {
+            if (!LogKeys.isKnown(key)) {
                 omissions.add("the unknown key \"" + InputText.excerpt(key) + "\"");
             }
         }

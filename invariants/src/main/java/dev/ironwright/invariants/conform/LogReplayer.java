@@ -32,6 +32,9 @@ import java.util.stream.Stream;
 /// line only if steps of other hosts could give it further candidates.
 public final class LogReplayer {
 
+    private static final long ANY_SKEW = Long.MAX_VALUE;
+    private static final long MAX_BOUNDED_SKEW_MILLIS = 10_000;
+
     private final Instance instance;
     private final long searchLimit;
     private final Map<HostId, HostLog> logs = new LinkedHashMap<>();
@@ -43,6 +46,10 @@ public final class LogReplayer {
     private long searchCost;
     private String unknownPacketLocation = "";
     private boolean hasCaughtUp;
+    private boolean hasRestarted;
+
+    /// How far a line's timestamp may be ahead of the earliest pending line in this pass.
+    private long maxSkewMillis = ANY_SKEW;
 
     /// The effort to spend on a check.
     ///
@@ -88,7 +95,7 @@ public final class LogReplayer {
         execution =
                 new ReplayedExecution(
                         instance, logs, undoLog, limits, effort.samplesClaims, omissions);
-        chooseInitialState(files.getFirst().currentLocation());
+        chooseInitialState();
     }
 
     private Set<String> modelOmissions(Set<HostId> loggedHosts) {
@@ -105,7 +112,8 @@ public final class LogReplayer {
         return omissions;
     }
 
-    private void chooseInitialState(String location) {
+    private void chooseInitialState() {
+        var location = logs.values().iterator().next().header.location();
         var startsByHost =
                 IntStream.range(0, instance.hosts().size()).mapToObj(this::fittingStarts).toList();
         if (startsByHost.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b)
@@ -132,6 +140,9 @@ public final class LogReplayer {
                     location
                             + ": the model's `where` conditions exclude the logged initial states."
                             + " Check the model and its bounds.");
+        }
+        if (logs.values().stream().anyMatch(it -> startsByHost.get(it.hostIndex).size() > 1)) {
+            execution.recordGuess();
         }
         backtracker.choose(
                 -1, Iterators.transform(starts, moves -> () -> execution.start(moves, location)));
@@ -189,19 +200,62 @@ public final class LogReplayer {
                 execution.checkLastState(false);
                 return execution.violation();
             }
+            if (restartIfCostly(pendingLogs)) {
+                continue;
+            }
             if (searchCost > searchLimit) {
                 return inconclusive(
-                        "the search reached its limit. Log more of each step, or raise"
-                                + " --search-limit of conform");
+                        "the logs omit too much to decide within the search limit. Log "
+                                + keysToLog()
+                                + " on every step, or raise --search-limit of conform");
             }
             if (!extend(pendingLogs) && !backtracker.backtrack()) {
-                return resultOfExhaustedSearch();
+                if (maxSkewMillis == ANY_SKEW) {
+                    return resultOfExhaustedSearch();
+                }
+                restart(maxSkewMillis < MAX_BOUNDED_SKEW_MILLIS ? 2 * maxSkewMillis + 1 : ANY_SKEW);
             }
             if (execution.violation().isPresent() && !backtracker.hasChoices()) {
                 return execution.violation();
             }
         }
         return Optional.empty();
+    }
+
+    /// A wrong guess fails much sooner if no host may run ahead of the others. A costly search
+    /// therefore trusts the timestamps for a while, before it tries all interleavings again.
+    private boolean restartIfCostly(List<HostLog> pendingLogs) {
+        if (maxSkewMillis != ANY_SKEW && searchCost > searchLimit / 4) {
+            restart(ANY_SKEW);
+            return true;
+        }
+        if (!hasRestarted
+                && searchCost > searchLimit / 1000
+                && pendingLogs.getFirst().pendingLine().timestampMillis() != 0) {
+            restart(0);
+            return true;
+        }
+        return false;
+    }
+
+    private void restart(long newMaxSkewMillis) {
+        hasRestarted = true;
+        maxSkewMillis = newMaxSkewMillis;
+        backtracker.restart(maxSkewMillis != ANY_SKEW);
+        if (maxSkewMillis == ANY_SKEW) {
+            searchCost = 0;
+        }
+        if (!execution.hasStarted()) {
+            chooseInitialState();
+        }
+    }
+
+    private String keysToLog() {
+        var keys = new TreeSet<String>();
+        logs.values().forEach(it -> keys.addAll(it.omittedKeys));
+        return keys.isEmpty()
+                ? "all fields of states and messages"
+                : keys.stream().collect(Collectors.joining("\", \"", "\"", "\""));
     }
 
     /// Replays all logs to their ends, or to the first difference.
@@ -243,7 +297,11 @@ public final class LogReplayer {
             return false;
         }
         var blocked = new ArrayList<LoggedStepMatcher>();
+        long earliestMillis = pendingLogs.getFirst().pendingLine().timestampMillis();
         for (var log : pendingLogs) {
+            if (log.pendingLine().timestampMillis() - earliestMillis > maxSkewMillis) {
+                return false;
+            }
             var match = match(log, false);
             if (choose(match)) {
                 return true;
@@ -302,6 +360,9 @@ public final class LogReplayer {
                             Sets.union(log.excluded, Set.copyOf(candidates)).immutableCopy(),
                             undoLog));
         }
+        if (alternatives.size() > 1) {
+            execution.recordGuess();
+        }
         backtracker.choose(execution.lineCount(), alternatives.iterator());
         return true;
     }
@@ -331,10 +392,10 @@ public final class LogReplayer {
         deepestFailureLineCount = execution.lineCount();
         var match = blocked.getFirst();
         var line = match.log.pendingLine();
-        var reasons = new ArrayList<>(match.reasons());
-        for (var other : blocked.subList(1, blocked.size())) {
-            other.reasons()
-                    .forEach(it -> reasons.add(other.log.pendingLine().location() + ": " + it));
+        var reasons = new ArrayList<String>();
+        for (var other : blocked) {
+            var prefix = blocked.size() > 1 ? other.log.pendingLine().location() + ": " : "";
+            other.reasons().forEach(it -> reasons.add(prefix + it));
         }
         try {
             deepestFailure =
@@ -363,8 +424,9 @@ public final class LogReplayer {
     private Optional<ConformanceResult> resultOfExhaustedSearch() {
         if (backtracker.hasAbandonedChoice()) {
             return inconclusive(
-                    "the search cannot revisit its earliest choices. Log more of each step, or"
-                            + " check a shorter run");
+                    "the search cannot revisit its earliest choices. Log "
+                            + keysToLog()
+                            + " on every step, or check a shorter run");
         }
         if (!unknownPacketLocation.isEmpty()) {
             return inconclusive(

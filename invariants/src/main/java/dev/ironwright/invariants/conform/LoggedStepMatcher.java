@@ -118,7 +118,10 @@ final class LoggedStepMatcher {
         return (rejectionCount == 1
                         ? rejections.getFirst().reason
                         : "no step of the model fits this line")
-                + (line.omitsParameters() ? " (omitted parameters range over the bounds)" : "");
+                + (line.omitsParameters()
+                        ? ". Omitted parameters range only over the bounds; if the host used other"
+                                + " values, log \"parameters\" or widen the bounds with --set"
+                        : "");
     }
 
     /// Returns each rejected candidate with its reason.
@@ -165,7 +168,12 @@ final class LoggedStepMatcher {
         if (crashCount >= crashes.most()) {
             reject(
                     () -> "a crash",
-                    "the model's crash budget of " + crashes.most() + " is used up");
+                    (crashes.most() == 0
+                                    ? "the model allows no crashes with these bounds"
+                                    : "the logs need more crashes than the "
+                                            + crashes.most()
+                                            + " that the model allows")
+                            + "; raise its limit on crashes");
             return;
         }
         for (var survivor : crashes.outcomes(crashes.state().cast(hostState))) {

@@ -43,6 +43,7 @@ final class ReplayedExecution {
     private final ReplayedSystemState oldestRetainedState;
     private final Deque<ReplayedStep> recentSteps = new ArrayDeque<>();
     private KnownHosts knownHosts;
+    private boolean hasGuesses;
     private Progress progress = new Progress(0, 0, 0, "", true, List.of());
     private Optional<ConformanceResult> violation = Optional.empty();
 
@@ -94,6 +95,18 @@ final class ReplayedExecution {
 
     ReplayedSystemState state() {
         return state;
+    }
+
+    boolean hasStarted() {
+        return !progress.location.isEmpty();
+    }
+
+    /// Records that the logs do not determine the next event.
+    void recordGuess() {
+        if (!hasGuesses) {
+            hasGuesses = true;
+            undoLog.add(() -> hasGuesses = false);
+        }
     }
 
     long lineCount() {
@@ -299,6 +312,15 @@ final class ReplayedExecution {
                 progress.checkedStates,
                 notCompared,
                 new TreeMap<>(skippedClaims),
-                List.copyOf(sampledClaims));
+                List.copyOf(sampledClaims),
+                instance.hosts().stream()
+                        .filter(it -> !logs.containsKey(it) && !isClient(it))
+                        .toList(),
+                hasGuesses);
+    }
+
+    private boolean isClient(HostId host) {
+        var role = instance.role(instance.indexOf(host)).state();
+        return instance.setup().clients().filter(it -> it.role().equals(role)).isPresent();
     }
 }

@@ -81,6 +81,7 @@ final class StepLogFile implements Closeable {
                 }
             } else {
                 pendingErrorMessage = "";
+                LogKeys.checkSpelling(line.keySet(), header.isEmpty(), currentLocation());
                 currentLine = line;
             }
         }

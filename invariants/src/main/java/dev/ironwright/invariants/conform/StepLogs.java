@@ -33,15 +33,18 @@ public final class StepLogs implements Closeable {
     /// Opens the logs of hosts that have stopped.
     ///
     /// @param fileSuffix the suffix of the log files' names
-    /// @throws UnreadableLogException if there are no logs, or they come from different
-    ///   systems
+    /// @throws UnreadableLogException if there are no logs, one is empty or misnamed, or they
+    ///   come from different systems
     public StepLogs(Path folder, String fileSuffix) throws IOException {
-        this(listLogFiles(folder, fileSuffix), false);
-        if (logFiles.isEmpty()) {
-            throw new UnreadableLogException(
-                    "no step logs found in %s; specify a directory that contains *%s files"
-                            .formatted(folder, fileSuffix));
-        }
+        this(folder, fileSuffix, false);
+    }
+
+    /// Counts the logs in a folder, including the empty ones of hosts that are starting.
+    ///
+    /// @throws UnreadableLogException if there are no logs, or one is misnamed
+    public static int countLogs(Path folder, String fileSuffix) throws IOException {
+        new StepLogs(folder, fileSuffix, true).close();
+        return listLogFiles(folder, fileSuffix).size();
     }
 
     /// Opens the logs of running hosts. Returns empty until the given number of hosts have
@@ -54,7 +57,7 @@ public final class StepLogs implements Closeable {
         if (paths.size() < expectedHostCount) {
             return Optional.empty();
         }
-        var logs = new StepLogs(paths, true);
+        var logs = new StepLogs(folder, fileSuffix, true);
         if (logs.logFiles.size() == expectedHostCount) {
             return Optional.of(logs);
         }
@@ -71,10 +74,18 @@ public final class StepLogs implements Closeable {
         }
     }
 
-    private StepLogs(List<Path> paths, boolean hostsAreRunning) throws IOException {
+    private StepLogs(Path folder, String fileSuffix, boolean hostsAreRunning) throws IOException {
+        var paths = listLogFiles(folder, fileSuffix);
         try {
             for (var path : paths) {
                 logFiles.add(new StepLogFile(path, hostsAreRunning));
+                if (!hostsAreRunning && logFiles.getLast().currentLine() == null) {
+                    throw new UnreadableLogException(
+                            path
+                                    + ": the log is empty or has no complete line. Make the host"
+                                    + " write and flush its first line, or delete the file to check"
+                                    + " only the other hosts.");
+                }
             }
             for (var file : logFiles) {
                 if (file.currentLine() == null) {
@@ -83,9 +94,47 @@ public final class StepLogs implements Closeable {
             }
             logFiles.removeIf(file -> file.currentLine() == null);
             commonHeader = readCommonHeader();
+            rejectMisnamedLogs(folder, fileSuffix);
+            if (paths.isEmpty()) {
+                throw new UnreadableLogException(
+                        "no step logs found in %s; specify a directory that contains *%s files"
+                                .formatted(folder, fileSuffix));
+            }
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
+        }
+    }
+
+    /// Copies of the logs that are in use, such as backups, are allowed.
+    private void rejectMisnamedLogs(Path folder, String fileSuffix) throws IOException {
+        var hosts = logFiles.stream().map(StepLogFile::host).toList();
+        try (var entries = Files.list(folder)) {
+            for (var path :
+                    entries.filter(Files::isRegularFile)
+                            .filter(it -> !FileNames.hasExtension(it.toString(), fileSuffix))
+                            .sorted()
+                            .toList()) {
+                var host = loggedHost(path);
+                if (host.isPresent() && !hosts.contains(host.get())) {
+                    throw new UnreadableLogException(
+                            "%s: this step log is misnamed. Rename it to %s%s, or move it out of the folder."
+                                    .formatted(path, host.get(), fileSuffix));
+                }
+            }
+        }
+    }
+
+    /// Returns the host of a file that begins like a step log.
+    private static Optional<HostId> loggedHost(Path path) {
+        try (var file = new StepLogFile(path, false)) {
+            if (file.currentLine() == null) {
+                return Optional.empty();
+            }
+            file.readHeader();
+            return Optional.of(file.host());
+        } catch (IOException | UnreadableLogException _) {
+            return Optional.empty();
         }
     }
 
@@ -126,11 +175,6 @@ public final class StepLogs implements Closeable {
     /// The name of the protocol that the hosts run.
     public String protocolName() {
         return commonHeader.get("protocol").getAsString();
-    }
-
-    /// Returns the number of hosts that have written a log.
-    public int hostCount() {
-        return logFiles.size();
     }
 
     /// Returns the logged bounds in command-line syntax.

@@ -193,4 +193,11 @@ class PartialLogsTest {
             }
         }
     }
+
+    @Test
+    void waitsForTheEmptyLogOfAStartingHost() throws IOException {
+        Files.writeString(folder.resolve("a.log"), "");
+        assertEquals(1, StepLogs.countLogs(folder, ".log"));
+        assertTrue(StepLogs.openWhileRunning(folder, ".log", 1).isEmpty());
+    }
 }

@@ -245,6 +245,19 @@ class RandomLogsTest {
                 new FaultyProtocol.Note(1 - ((FaultyProtocol.Note) packet.message()).n()));
     }
 
+    /// A low limit starts the passes with bounded skew at the first dead end.
+    private void checkWithRestarts(Instance instance, ConformanceResult expected)
+            throws IOException {
+        for (int limit : List.of(40, 999)) {
+            try (var logs = new StepLogs(folder, ".log")) {
+                var result = logs.replayToEnd(instance, new LogReplayer.Effort(limit, true));
+                if (!(result instanceof ConformanceResult.Inconclusive)) {
+                    assertEquals(expected.getClass(), result.getClass());
+                }
+            }
+        }
+    }
+
     private boolean agrees(Instance instance, List<List<Line>> logs, Random random)
             throws IOException {
         for (int i = 0; i < logs.size(); i++) {
@@ -256,6 +269,7 @@ class RandomLogsTest {
         }
         try (var stepLogs = new StepLogs(folder, ".log")) {
             var result = stepLogs.replayToEnd(instance);
+            checkWithRestarts(instance, result);
             if (result instanceof ConformanceResult.Conforms) return true;
             var prefix =
                     assertInstanceOf(ConformanceResult.StepMismatch.class, result).recentSteps();

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 
 import dev.ironwright.invariants.conform.ConformanceResult;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,8 @@ public record ConformanceJson(
         List<String> notCompared,
         Map<String, String> skippedClaims,
         List<String> sampledClaims,
+        List<String> unloggedHosts,
+        boolean guessed,
         List<String> candidates,
         @Nullable String reason,
         @SerializedName("place") @Nullable String location,
@@ -52,6 +55,8 @@ public record ConformanceJson(
                 replayStatistics.notCompared(),
                 replayStatistics.skippedClaims(),
                 replayStatistics.sampledClaims(),
+                replayStatistics.unloggedHosts().stream().map(HostId::toString).toList(),
+                replayStatistics.hasGuesses(),
                 result.mismatch().map(ConformanceResult.StepMismatch::candidates).orElse(List.of()),
                 result instanceof ConformanceResult.Inconclusive inconclusive
                         ? inconclusive.reason()

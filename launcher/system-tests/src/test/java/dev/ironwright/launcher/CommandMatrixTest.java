@@ -77,7 +77,7 @@ class CommandMatrixTest {
                     new Row("window MODEL", VERDICTS),
                     new Row("run MODEL --in-memory --for 1s --log @steps", Set.of(OK)),
                     new Row("cluster MODEL status", Set.of(OK)),
-                    new Row("conform @steps MODEL", Set.of(OK, VIOLATED)));
+                    new Row("conform @steps MODEL", Set.of(OK, VIOLATED, UNREFINED)));
 
     /// `LabsTest` grades every handout and reference solution.
     private static final Set<String> COMMANDS_WITHOUT_MODEL =

@@ -167,14 +167,14 @@ class ConformTest {
     /// A server may be stopped before it has written anything.
     @Tag("integration")
     @Test
-    void emptyLogOfOneHostIsAcceptedIfAnotherHostLoggedAStep() throws IOException {
+    void missingLogOfOneHostIsAcceptedIfAnotherHostLoggedAStep() throws IOException {
         simulate("lock");
         var firstStep = Files.readAllLines(logs().resolve("host1.steps.jsonl")).subList(0, 2);
         for (var host : List.of("host1", "host2")) {
             var file = logs().resolve(host + ".steps.jsonl");
             Files.writeString(file, Files.readAllLines(file).getFirst() + "\n");
         }
-        Files.writeString(logs().resolve("host0.steps.jsonl"), "");
+        Files.delete(logs().resolve("host0.steps.jsonl"));
         var empty = Run.of("conform", logs().toString());
         assertEquals(151, empty.exit());
         assertTrue(empty.unwrappedErr().contains("no steps"), empty::err);

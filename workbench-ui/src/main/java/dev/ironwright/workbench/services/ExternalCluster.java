@@ -23,10 +23,7 @@ final class ExternalCluster implements ServerCluster {
     /// @throws dev.ironwright.invariants.conform.UnreadableLogException when there are no logs
     static ServerCluster open(Loaded loadedModel, Instance instance, Path stepLogFolder)
             throws IOException {
-        int hostCount;
-        try (var stepLogs = new StepLogs(stepLogFolder, StepLog.ENDING)) {
-            hostCount = stepLogs.hostCount();
-        }
+        int hostCount = StepLogs.countLogs(stepLogFolder, StepLog.ENDING);
         var logFollower = new StepLogFollower(loadedModel, instance, stepLogFolder, hostCount);
         logFollower.start();
         return new ExternalCluster(logFollower);

@@ -13,6 +13,7 @@ import dev.ironwright.runtime.StepLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Optional;
 
@@ -152,6 +153,12 @@ final class StepLogFollower implements AutoCloseable {
             var recentSteps = it.replayer.recentSteps();
             var checkedCounts =
                     mismatch.map(ConformanceResult::coverage).orElseGet(it.replayer::coverage);
+            var caveats = new ArrayList<>(checkedCounts.caveats());
+            var qualifications = checkedCounts.qualifications(mismatch.isPresent());
+            if (!qualifications.isEmpty()
+                    && mismatch.flatMap(ConformanceResult::mismatch).isEmpty()) {
+                caveats.addFirst(qualifications.strip());
+            }
             return new ConformanceProgress(
                     it.instance,
                     recentSteps,
@@ -160,7 +167,7 @@ final class StepLogFollower implements AutoCloseable {
                     checkedCounts.checkedStateCount(),
                     checkingLag(it.replayer),
                     it.replayer.hasEvictedPackets(),
-                    checkedCounts.caveats(),
+                    caveats,
                     mismatch);
         });
     }

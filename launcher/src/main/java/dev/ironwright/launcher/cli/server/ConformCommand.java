@@ -26,6 +26,7 @@ import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ConformanceJson;
 import dev.ironwright.launcher.json.Json;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.StepLog;
@@ -40,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The `conform` command, which validates the step logs of running servers against their model.
 public final class ConformCommand implements Command {
@@ -116,7 +118,8 @@ public final class ConformCommand implements Command {
             Console console)
             throws IOException {
         var effort = effort(options);
-        var checkedModel = loadModel(logs, options, console);
+        var assumptions = new ArrayList<String>();
+        var checkedModel = loadModel(logs, options, console, assumptions);
         var conformanceResult = logs.replayToEnd(checkedModel.instance(), effort);
         var recentSteps = recentSteps(conformanceResult);
         var instance =
@@ -141,7 +144,8 @@ public final class ConformCommand implements Command {
                             trace);
             console.print(Json.serialize(json));
         } else {
-            console.print(resultLines(conformanceResult, loadedModel, logFolder, console));
+            console.print(
+                    resultLines(conformanceResult, loadedModel, assumptions, logFolder, console));
         }
         var writtenTrace = traceFile.write(trace, console);
         writtenTrace.userMessage().ifPresent(console::printErr);
@@ -157,7 +161,9 @@ public final class ConformCommand implements Command {
                 !options.hasOption("--no-sampling"));
     }
 
-    private static LoadedModel loadModel(StepLogs logs, ParsedOptions options, Console console)
+    /// @param assumptions collects sentences for the verdict, each with a leading space
+    private static LoadedModel loadModel(
+            StepLogs logs, ParsedOptions options, Console console, List<String> assumptions)
             throws IOException {
         var modelChoice =
                 new ModelChoice(
@@ -185,14 +191,30 @@ public final class ConformCommand implements Command {
             return loadedModel;
         }
         boundSettings.putAll(hostCountSettings);
-        return new ModelChoice(
-                        modelChoice.modelName(),
-                        boundSettings,
-                        Map.of(),
-                        List.of(),
-                        modelChoice.networkOverride(),
-                        modelChoice.classPath())
-                .load(compiledModel);
+        var resizedModel =
+                new ModelChoice(
+                                modelChoice.modelName(),
+                                boundSettings,
+                                Map.of(),
+                                List.of(),
+                                modelChoice.networkOverride(),
+                                modelChoice.classPath())
+                        .load(compiledModel);
+        var droppedHosts =
+                loadedModel.instance().hosts().stream()
+                        .filter(it -> resizedModel.instance().indexOf(it) < 0)
+                        .map(HostId::toString)
+                        .collect(Collectors.joining(", "));
+        if (!droppedHosts.isEmpty()) {
+            assumptions.add(
+                    " There is no log of %s, so the check assumed %s."
+                            .formatted(
+                                    droppedHosts,
+                                    hostCountSettings.entrySet().stream()
+                                            .map(Object::toString)
+                                            .collect(Collectors.joining(", "))));
+        }
+        return resizedModel;
     }
 
     private static ExitCode exitCode(ConformanceResult conformanceResult) {
@@ -234,11 +256,13 @@ public final class ConformCommand implements Command {
     private static List<String> resultLines(
             ConformanceResult conformanceResult,
             LoadedModel loadedModel,
+            List<String> assumptions,
             Path logFolder,
             Console console) {
         var lines = new ArrayList<String>();
         var style = console.outStyle();
         recentSteps(conformanceResult)
+                .filter(_ -> !(conformanceResult instanceof ConformanceResult.Inconclusive))
                 .map(RecentSteps::trace)
                 .ifPresent(trace -> {
                     lines.addAll(lastStepLines(trace, loadedModel, new TraceText(style)));
@@ -255,45 +279,58 @@ public final class ConformCommand implements Command {
                                                 replayStatistics.hostCount(), "host"),
                                         TextFormat.formatCount(
                                                 replayStatistics.claimCount(), "claim"),
-                                        TextFormat.formatCount(
-                                                replayStatistics.checkedStateCount(), "state")),
+                                        replayStatistics.checkedStateCount() == 0
+                                                ? "the initial state"
+                                                : TextFormat.formatCount(
+                                                        replayStatistics.checkedStateCount(),
+                                                        "state")),
                         "  "));
         replayStatistics.caveats().forEach(it -> lines.addAll(LineWrapper.wrap(it, "  ")));
-        conformanceResult.mismatch().ifPresent(it -> lines.addAll(candidateLines(it)));
-        var verdictLine =
-                switch (conformanceResult) {
-                    case ConformanceResult.Conforms _ ->
-                            style.styleSuccess("Agrees: ")
-                                    + loadedModel.modelName()
-                                    + " allows every logged step.";
-                    case ConformanceResult.StepMismatch it ->
-                            style.styleError("Differs: ") + it.logLocation() + ": " + it.problem();
-                    case ConformanceResult.Inconclusive it ->
-                            style.styleError("Inconclusive: ")
-                                    + it.reason()
-                                    + ". The longest prefix found ends at "
-                                    + it.longestPrefix().logLocation()
-                                    + ": "
-                                    + it.longestPrefix().problem();
-                    case ConformanceResult.ClaimViolated(
-                                    var _,
-                                    var location,
-                                    var violation,
-                                    var _) ->
-                            style.styleError("Violated: ")
-                                    + location
-                                    + ": "
-                                    + ModelDescriptions.formatClaimInstance(
-                                            violation.tuple(), loadedModel.instance())
-                                    + " is false after this step.";
-                };
-        lines.addAll(LineWrapper.wrap(verdictLine, "  "));
+        if (conformanceResult instanceof ConformanceResult.StepMismatch mismatch) {
+            lines.addAll(candidateLines(mismatch));
+        }
+        var verdictLine = verdict(conformanceResult, loadedModel, console);
+        lines.addAll(
+                LineWrapper.wrap(
+                        verdictLine
+                                + (assumptions.isEmpty() || verdictLine.endsWith(".") ? "" : ".")
+                                + String.join("", assumptions),
+                        "  "));
         if (!(conformanceResult instanceof ConformanceResult.Conforms)) {
             lines.add(
                     "See it in the window: ./ironwright window %s %s"
                             .formatted(loadedModel.modelName(), logFolder));
         }
         return lines;
+    }
+
+    private static String verdict(
+            ConformanceResult conformanceResult, LoadedModel loadedModel, Console console) {
+        var style = console.outStyle();
+        var coverage = conformanceResult.coverage();
+        return switch (conformanceResult) {
+            case ConformanceResult.Conforms _ ->
+                    style.styleSuccess("Agrees: ")
+                            + loadedModel.modelName()
+                            + " allows every logged step."
+                            + coverage.qualifications(false);
+            case ConformanceResult.StepMismatch it ->
+                    style.styleError("Differs: ") + it.logLocation() + ": " + it.problem();
+            case ConformanceResult.Inconclusive it ->
+                    "Inconclusive: "
+                            + it.reason()
+                            + ". The logs may be correct; the search got as far as "
+                            + it.longestPrefix().logLocation()
+                            + ".";
+            case ConformanceResult.ClaimViolated(var _, var location, var violation, var _) ->
+                    style.styleError("Violated: ")
+                            + location
+                            + ": "
+                            + ModelDescriptions.formatClaimInstance(
+                                    violation.tuple(), loadedModel.instance())
+                            + " is false after this step."
+                            + coverage.qualifications(true);
+        };
     }
 
     /// Formats the last few steps of a trace. The state before these steps is printed only if

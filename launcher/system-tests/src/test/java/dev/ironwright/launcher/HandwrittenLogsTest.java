@@ -1,0 +1,171 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/// Tests how `conform` reports mistakes and omissions in the logs of handwritten programs.
+@Tag("integration")
+class HandwrittenLogsTest {
+
+    private static final String BANK =
+            """
+            import dev.ironwright.protocols.*;
+            import java.util.List;
+
+            public class Bank implements Protocol<Bank.Bounds> {
+                record Bounds(@Default("3") int hosts, @Default("1,2") List<Integer> amounts,
+                        @Default("99") int cap) {}
+                record Host(int balance) {}
+                record Pay(int amount) implements Message {}
+                public Setup setup(Bounds bounds) {
+                    return new Setup().hosts(Host.class, bounds.hosts, _ -> Outcome.to(new Host(3)))
+                            .over(Network.ORDERED)
+                            .faults(new Faults().crashes(Host.class, 0, _ -> new Host(0)));
+                }
+                record Give(HostId host, int amount) implements HostAction<Host> {
+                    public Outcome<Host> step(Host self, Local at) {
+                        if (host.equals(at.self())) return skip("self");
+                        return to(new Host(self.balance - amount)).send(host, new Pay(amount));
+                    }
+                }
+                record Take() implements Receive<Host, Pay> {
+                    public Outcome<Host> step(Host self, Packet<Pay> in, Local at) {
+                        return to(new Host(self.balance + in.message().amount));
+                    }
+                }
+                record Cap(Bounds bounds, At<Host> host) implements Invariant {
+                    public boolean holds() { return host.state().balance <= bounds.cap; }
+                }
+            }
+            """;
+
+    @TempDir Path folder;
+
+    @BeforeEach
+    void startLogs() throws IOException {
+        Files.writeString(folder.resolve("Bank.java"), BANK);
+        for (int host = 0; host < 3; host++) {
+            Files.writeString(file(host), "");
+            log(host, "'host':'host" + host + "','protocol':'bank'");
+        }
+    }
+
+    private Path file(int host) {
+        return folder.resolve("host" + host + ".steps.jsonl");
+    }
+
+    private void log(int host, String keys) throws IOException {
+        Files.writeString(
+                file(host), "{" + keys.replace('\'', '"') + "}\n", StandardOpenOption.APPEND);
+    }
+
+    private String expect(int exit, String text, String... options) {
+        var arguments =
+                new ArrayList<>(
+                        List.of(
+                                "conform",
+                                folder.toString(),
+                                folder.resolve("Bank.java").toString()));
+        arguments.addAll(List.of(options));
+        var run = Run.of(arguments.toArray(String[]::new));
+        var output = (run.out() + run.err()).replaceAll("\\s+", " ");
+        assertEquals(exit, run.exit(), output);
+        assertTrue(output.contains(text), output);
+        return output;
+    }
+
+    @Test
+    void rejectsMisnamedAndEmptyLogsAndNamesMissingOnes() throws IOException {
+        log(0, "'action':'Give','parameters':['host1',1]");
+        var copy = Files.copy(file(2), folder.resolve("host2.jsonl"));
+        assertFalse(expect(0, "Agrees").contains("guessed"));
+        Files.writeString(file(2), "\n");
+        expect(151, "the log is empty");
+        Files.delete(file(2));
+        expect(151, "Rename it to host2.steps.jsonl");
+        Files.delete(copy);
+        expect(0, "step. There is no log of host2");
+        expect(0, "step. There is no log of host2, whose", "--set", "hosts=3");
+    }
+
+    @Test
+    void rejectsOnlyNearMissesOfAbsentKeys() throws IOException {
+        log(0, "'action':'Give','Action':1,'status':1,'type':1,'seq':1,'cost':1,'timestamp':1");
+        expect(0, "Agrees");
+        for (var typo :
+                Map.of(
+                                "State",
+                                "state",
+                                "send",
+                                "sent",
+                                "params",
+                                "parameters",
+                                "recieved",
+                                "received")
+                        .entrySet()) {
+            startLogs();
+            log(0, "'action':'Give','" + typo.getKey() + "':[]");
+            expect(151, "did you mean \"" + typo.getValue());
+        }
+    }
+
+    @Test
+    void verdictsMentionGuesses() throws IOException {
+        log(0, "'action':'Give'");
+        log(1, "'action':'Take'");
+        expect(0, "one of possibly several", "--set", "cap=4");
+        expect(12, "uses guessed values", "--set", "cap=4", "--set", "amounts=2,1");
+    }
+
+    @Test
+    void differencesNameTheirRemedyAndLocation() throws IOException {
+        log(0, "'action':'Give','state':{'balance':0}");
+        assertTrue(expect(17, "widen the bounds").contains("checked in the initial state"));
+        startLogs();
+        log(0, "'action':'Take'");
+        log(1, "'state':{'balance':0}");
+        expect(17, "host1.steps.jsonl:2: a crash: the model allows no crashes");
+    }
+
+    @Test
+    void timestampsMakeUpForOmittedDestinations() throws IOException {
+        record Payment(int host, int amount) {}
+        var random = new Random(1);
+        var inFlight = new ArrayDeque<Payment>();
+        int[] balances = {3, 3, 3};
+        for (int time = 1; time <= 300; time++) {
+            boolean takes = inFlight.size() > random.nextInt(4);
+            int host = takes ? inFlight.getFirst().host : random.nextInt(3);
+            if (takes) {
+                balances[host] += inFlight.removeFirst().amount;
+            } else {
+                inFlight.add(new Payment((host + random.nextInt(1, 3)) % 3, random.nextInt(1, 3)));
+                balances[host] -= inFlight.getLast().amount;
+            }
+            log(
+                    host,
+                    "'time':%d,'action':'%s','state':{'balance':%d}"
+                            .formatted(time, takes ? "Take" : "Give", balances[host]));
+        }
+        expect(0, "Agrees");
+        var output =
+                expect(78, "Log \"parameters\", \"received\", \"sent\" on", "--search-limit", "9");
+        assertFalse(output.contains("Candidates"), output);
+    }
+}
