@@ -211,15 +211,18 @@ public interface MessageHandlers {
                     && parameters.asksForState(sender, c.replicas().size(), clock)) {
                 var ballot = Ballot.later(in.message().bal(), self.learner().maxBallotSeen());
                 var request = new AppStateRequest(ballot, in.message().opnCkpt());
-                if (!parameters.catchesUpQuietly()) return to(next).send(in.source(), request);
+                // With a short pause, the delays below would suppress all heartbeats.
+                boolean hasShortPause = parameters.catchUpPause() < 4 * c.replicas().size();
+                if (!parameters.catchesUpQuietly() || hasShortPause) {
+                    return to(next).send(in.source(), request);
+                }
                 // Queued heartbeats arrive in a burst, and each request costs a copy of the state.
-                // Sending the next heartbeat early records this request in the heartbeat timer.
+                // Delaying the next heartbeat records this request in the heartbeat timer.
                 long due = parameters.boundedSum(clock, parameters.heartbeatPeriod());
                 if (self.nextHeartbeatTime() <= due) {
                     long later = parameters.boundedSum(due, parameters.heartbeatPeriod());
                     return to(next.with(Replica::nextHeartbeatTime, later))
-                            .send(in.source(), request)
-                            .broadcast(c.replicas(), next.heartbeat(at.index()));
+                            .send(in.source(), request);
                 }
             }
             if (next.equals(self)) return skip("says nothing new");
