@@ -207,8 +207,9 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
 
     private static IOException tooFewSurvivorsError() {
         return new IOException(
-                "the reachable servers may lack acknowledged writes. Start a majority of the"
-                        + " members, or restore all servers from a backup.");
+                "nothing was written, because the reachable servers may lack acknowledged writes."
+                    + " Start a majority of the members; status lists those that are down. Restore"
+                    + " from a backup only if a majority has lost its data.");
     }
 
     private DurableHost restoreHost(HostName server, ServerImage image) throws IOException {

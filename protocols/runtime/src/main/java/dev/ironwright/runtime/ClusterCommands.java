@@ -106,7 +106,7 @@ public final class ClusterCommands {
                     e);
         } catch (UnsupportedOperationException | IllegalStateException e) {
             Throwable cause = e;
-            while (cause.getCause() != null) {
+            while (cause.getCause() != null && !(cause instanceof IllegalArgumentException)) {
                 cause = cause.getCause();
             }
             if (cause instanceof IllegalArgumentException

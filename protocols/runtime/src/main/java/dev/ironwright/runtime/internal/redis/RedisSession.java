@@ -85,7 +85,7 @@ final class RedisSession {
         } else if (!cluster.supportsTransactions() && (isInTransaction || !command.isBasic())) {
             reject(
                     "ERR this service has no transactions or conditional writes; use GET, DEL, and"
-                        + " SET without options");
+                            + " SET without options");
         } else if (!isInTransaction) {
             cluster.execute(command);
         } else if (queuedBytes + command.sizeInBytes() > MAX_TRANSACTION_BYTES) {
