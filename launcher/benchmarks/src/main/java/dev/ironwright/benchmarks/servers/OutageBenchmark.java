@@ -46,8 +46,11 @@ final class OutageBenchmark {
                 Thread.sleep(FAILOVER_WAIT);
                 outageSeconds.add(
                         recorder.longestGapNanos() / (double) TimeUnit.SECONDS.toNanos(1));
+                long targetSlot = highestExecutedSlotCount();
                 cluster.servers().start(leader);
-                awaitServer(server -> server.equals(leader) && executedSlotCount(server) > 0);
+                // Until it has caught up, it may still consider itself the leader.
+                awaitServer(
+                        server -> server.equals(leader) && executedSlotCount(server) >= targetSlot);
             }
         }
         return outageSeconds;
@@ -67,15 +70,18 @@ final class OutageBenchmark {
             Thread.sleep(downtime);
             long startNanos = System.nanoTime();
             cluster.servers().start(follower);
-            long targetSlot =
-                    cluster.servers().configuration().servers().stream()
-                            .mapToLong(this::executedSlotCount)
-                            .max()
-                            .orElseThrow();
+            long targetSlot = highestExecutedSlotCount();
             awaitServer(
                     server -> server.equals(follower) && executedSlotCount(server) >= targetSlot);
             return (System.nanoTime() - startNanos) / (double) TimeUnit.SECONDS.toNanos(1);
         }
+    }
+
+    private long highestExecutedSlotCount() {
+        return cluster.servers().configuration().servers().stream()
+                .mapToLong(this::executedSlotCount)
+                .max()
+                .orElseThrow();
     }
 
     /// Returns the number of log slots that a server has executed, or -1 if it does not
