@@ -53,6 +53,9 @@ public record Acceptor(
         long limit = parameters.maxLogBytes();
         // The number of slots already bounds small batches, which saves a scan of the log.
         if (limit == 0 || batch.bytes() <= limit / parameters.maxLogLength()) return true;
+        // A hash of the slot selects about one scan for each sixteenth of the limit.
+        long hash = (opn % Integer.MAX_VALUE * 0x9E3779B9L) & 0xFFFFFFFFL;
+        if (batch.bytes() <= (hash * (limit / 16)) >> 32) return true;
         long total = 0;
         for (var vote : votes.entrySet()) {
             if (vote.getKey() < opn) total += vote.getValue().maxVal().bytes();

@@ -73,6 +73,21 @@ class ByteLimitsTest {
     }
 
     @Test
+    void sampledScansStopTheLogSoonAfterItsLimit() {
+        var small = new RequestBatch(List.of(new Request(new HostId("client", 0), 1, "x")));
+        for (int firstSlot = 0; firstSlot < 50; firstSlot++) {
+            var acceptor = Acceptor.initial(3);
+            int opn = firstSlot;
+            while (opn < 100 && acceptor.hasRoomFor(small, opn, PARAMETERS)) {
+                acceptor = acceptor.voting(new Message2a(BALLOT, opn++, small), 100);
+            }
+            long size = (opn - firstSlot) * small.bytes();
+            assertTrue(
+                    size >= LIMIT && size < LIMIT * 9 / 8, size + " bytes from slot " + firstSlot);
+        }
+    }
+
+    @Test
     void laggingLearnerDropsItsOldestTruncatedVotes() {
         var learner = Learner.initial();
         for (int opn = 0; opn < 7; opn++) {
