@@ -243,9 +243,18 @@ class SamplesGenerationTest {
         }
         var client = new HostName("client", 0);
         var request = "5=7".getBytes(StandardCharsets.UTF_8);
-        return code.session(client, servers, Map.of()).ask(request).stream()
-                .map(sent -> new Letter(client, sent.to(), sent.message()))
-                .toList();
+        var session = code.session(client, servers, Map.of());
+        var packets = new ArrayList<>(session.ask(request));
+        // An IronKV client sends its request only after a host has confirmed that it owns the key.
+        for (var packet : List.copyOf(packets)) {
+            var host = code.start(packet.to(), servers, Map.of());
+            var letter = new Letter(client, packet.to(), packet.message());
+            deliverAndAct(host, packet.to(), Optional.of(letter), NOW).stream()
+                    .filter(reply -> reply.to().equals(client))
+                    .forEach(reply ->
+                            packets.addAll(session.hear(reply.from(), reply.message()).next()));
+        }
+        return packets.stream().map(sent -> new Letter(client, sent.to(), sent.message())).toList();
     }
 
     private static List<String> texts(List<Letter> letters) {
