@@ -120,7 +120,7 @@ final class Execution {
             if (observation.sent().isPresent() != observations.getFirst().sent().isPresent()) {
                 throw new IllegalStateException(
                         "takeSent returns a list only sometimes; return an empty list if nothing"
-                            + " was sent");
+                                + " was sent");
             }
         } catch (Exception | AssertionError | StackOverflowError e) {
             throw thrown("the step", e, traceThrough(first));
