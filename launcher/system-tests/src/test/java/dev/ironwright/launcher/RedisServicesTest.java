@@ -1,5 +1,6 @@
 package dev.ironwright.launcher;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -169,7 +170,10 @@ class RedisServicesTest {
                 }
             }
         }
-        assertEquals(replies.toString(), exchange(commands.toString()));
+        // Compares arrays, so that a failure does not print every value.
+        assertArrayEquals(
+                replies.toString().split("\r\n", -1),
+                exchange(commands.toString()).split("\r\n", -1));
     }
 
     private String word() {

@@ -72,9 +72,8 @@ public final class Outbox {
     }
 
     /// Removes the messages below this number.
-    @SuppressWarnings("NullAway")
-    public // A slot outside of first to end is never read.
-    void removeBefore(long sequenceNumber) {
+    @SuppressWarnings("NullAway") // A slot outside of first to end is never read.
+    public void removeBefore(long sequenceNumber) {
         for (; firstSequence < Math.min(sequenceNumber, endSequence); firstSequence++) {
             totalBytes -= memoryBytes(get(firstSequence));
             ringBuffer[ringIndex(firstSequence)] = null;
@@ -82,9 +81,8 @@ public final class Outbox {
     }
 
     /// Replaces all messages from this number on with the newest one.
-    @SuppressWarnings("NullAway")
-    public // A slot outside of first to end is never read.
-    void replaceTailWithNewest(long sequenceNumber) {
+    @SuppressWarnings("NullAway") // A slot outside of first to end is never read.
+    public void replaceTailWithNewest(long sequenceNumber) {
         var newestMessage = get(endSequence - 1);
         while (endSequence > sequenceNumber) {
             endSequence--;

@@ -13,7 +13,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDatagramChannel;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
@@ -80,7 +79,9 @@ public final class Endpoint implements AutoCloseable {
 
     private static EventLoopGroup newSingleThreadGroup(String threadName) {
         var ioHandlerFactory =
-                Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+                Epoll.isAvailable()
+                        ? ResumableEpollHandler.newFactory()
+                        : NioIoHandler.newFactory();
         return new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory(threadName, true), ioHandlerFactory);
     }

@@ -11,9 +11,11 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.DecoderException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.net.ProtocolException;
 
 /// Reads the commands of one Redis connection, on the thread of the cluster's client.
@@ -226,6 +228,10 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (!(cause instanceof IOException || cause instanceof DecoderException)) {
+            // Neither the network nor TLS failed, so this is a defect. Netty logs it.
+            context.fireExceptionCaught(cause);
+        }
         var _ = channel.close();
     }
 }
