@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Passes the steps of the instrumented model to a [Driver], as instances of the test's classes.
 /// Observations need no conversion, because they are compared by structure.
@@ -57,6 +58,15 @@ record DriverAdapter(Driver driver, ClassLoader modelLoader, ClassLoader testLoa
     @Override
     public Optional<List<Packet<?>>> takeSent() throws Exception {
         return driver.takeSent();
+    }
+
+    @Override
+    public boolean isDriverClass(String className) {
+        return Stream.concat(
+                        Stream.of(Driver.class, DriverAdapter.class),
+                        Stream.<Class<?>>iterate(
+                                driver.getClass(), Objects::nonNull, Class::getSuperclass))
+                .anyMatch(it -> it.getName().equals(className));
     }
 
     @Override

@@ -108,7 +108,7 @@ public final class ImplementationCheck<B extends Record> {
     /// Runs the executions, and prints and returns their coverage.
     ///
     /// @throws AssertionFailedError if the implementation diverges or throws an exception, or if
-    ///   the driver never observes a change
+    ///   the driver fails or never observes a change
     public Coverage run() {
         var coverage = new CoverageRecorder();
         var lines = new ArrayList<String>();
@@ -190,8 +190,11 @@ public final class ImplementationCheck<B extends Record> {
         int steps = trace.steps().size();
         var lines = new ArrayList<String>();
         lines.add(
-                "The implementation diverges from %s after %s %s: %s."
+                "%s %s after %s %s: %s."
                         .formatted(
+                                divergence.isDriverFailure()
+                                        ? "Driver error in the test of"
+                                        : "The implementation diverges from",
                                 name,
                                 steps,
                                 steps == 1 ? "step" : "steps",
@@ -210,8 +213,11 @@ public final class ImplementationCheck<B extends Record> {
         lines.addAll(
                 new SavedTrace(protocolClass.spec(), ItfWriter.traceJson(origin, trace))
                         .save(name + "-divergence"));
-        lines.add(
-                "For a regression test, keep the file and pass it to ImplementationCheck.replay.");
+        if (!divergence.isDriverFailure()) {
+            lines.add(
+                    "For a regression test, keep the file and pass it to"
+                            + " ImplementationCheck.replay.");
+        }
         return new AssertionFailedError(String.join("\n", lines), divergence.getCause());
     }
 

@@ -42,10 +42,22 @@ class ImplementationCheckTest {
         REORDERS,
         UNKNOWN_HOST,
         MISNAMES,
+        WRONG_TYPE,
+        REJECTS_ACTION,
+        IGNORES_ACTION,
+        SERVER_THROWS,
         OBSERVES_NOTHING,
         FAILS_ONCE,
         FAILS_TO_CLOSE,
         ASSUMES_TWO_HOSTS
+    }
+
+    private static final class BrokenServer {
+        static void raise(long value) {
+            if (value == 0) {
+                throw new IllegalStateException("broken");
+            }
+        }
     }
 
     private int started;
@@ -67,6 +79,13 @@ class ImplementationCheckTest {
         @Override
         public void perform(HostId host, Action<?> action) {
             assertInstanceOf(Gossip.Raise.class, action);
+            if (behaviour == Behaviour.REJECTS_ACTION) {
+                throw new IllegalArgumentException("unknown action " + action);
+            } else if (behaviour == Behaviour.SERVER_THROWS) {
+                BrokenServer.raise(values[host.index()]);
+            } else if (behaviour == Behaviour.IGNORES_ACTION) {
+                return;
+            }
             int i = host.index();
             values[i] +=
                     switch (behaviour) {
@@ -109,6 +128,7 @@ class ImplementationCheckTest {
             int i = host.index();
             return switch (behaviour) {
                 case OBSERVES_NOTHING -> Map.of();
+                case WRONG_TYPE -> Map.of("value", "" + values[i]);
                 case MISNAMES -> Map.of("valeu", values[i]);
                 case HIDES_VALUE -> Map.of("dirty", dirty[i]);
                 case HIDES_CRASH -> Map.of("value", values[i]);
@@ -214,6 +234,28 @@ class ImplementationCheckTest {
         assertFails(check(Behaviour.UNKNOWN_HOST)::run, "unknown host node");
         assertFails(check(Behaviour.OBSERVES_NOTHING)::run, "observes nothing");
         assertFails(check(Behaviour.FAILS_TO_CLOSE)::run, "closing the system threw", "busy");
+    }
+
+    @Test
+    void driverErrorsAreNotReportedAsDivergences() {
+        Map.of(
+                        Behaviour.MISNAMES,
+                        "no such field",
+                        Behaviour.WRONG_TYPE,
+                        "convert it to int",
+                        Behaviour.REJECTS_ACTION,
+                        "unknown action",
+                        Behaviour.NO_INJECT,
+                        "override",
+                        Behaviour.UNKNOWN_HOST,
+                        "unknown host")
+                .forEach((behaviour, problem) ->
+                        assertFails(check(behaviour)::run, "Driver error in", problem));
+        assertFails(check(Behaviour.SERVER_THROWS)::run, "The implementation diverges", "broken");
+        assertFails(
+                check(Behaviour.IGNORES_ACTION)::run,
+                "The implementation diverges",
+                "Check that the driver handles it");
     }
 
     @Test

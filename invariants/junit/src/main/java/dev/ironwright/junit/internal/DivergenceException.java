@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// An implementation did something that its model does not allow, or threw the cause.
+/// Also reports a failure of the driver, which is shrunk in the same way.
 public final class DivergenceException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -17,6 +18,7 @@ public final class DivergenceException extends RuntimeException {
     private final transient Instance instance;
     private final transient Trace trace;
     private final transient List<String> notes = new ArrayList<>();
+    private boolean isDriverFailure;
 
     DivergenceException(String problem, Instance instance, Trace trace, @Nullable Throwable cause) {
         super(problem, cause);
@@ -38,15 +40,26 @@ public final class DivergenceException extends RuntimeException {
         return List.copyOf(notes);
     }
 
+    public boolean isDriverFailure() {
+        return isDriverFailure;
+    }
+
+    DivergenceException inDriver() {
+        isDriverFailure = true;
+        return this;
+    }
+
     DivergenceException addNote(String note) {
         notes.add(note);
         return this;
     }
 
-    /// Returns true if both are differences in values, or exceptions of the same class.
+    /// Returns true if both are differences in values, or exceptions of the same class, and
+    /// both or neither are failures of the driver.
     boolean isSameKind(DivergenceException other) {
-        return Optional.ofNullable(getCause())
-                .map(Object::getClass)
-                .equals(Optional.ofNullable(other.getCause()).map(Object::getClass));
+        return isDriverFailure == other.isDriverFailure
+                && Optional.ofNullable(getCause())
+                        .map(Object::getClass)
+                        .equals(Optional.ofNullable(other.getCause()).map(Object::getClass));
     }
 }

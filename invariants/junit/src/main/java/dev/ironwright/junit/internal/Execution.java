@@ -133,7 +133,10 @@ final class Execution {
                             .min(Comparator.comparingInt(it -> differences(observation, it).size()))
                             .orElseThrow();
             throw mismatch(
-                    differences(observation, closest), traceThrough(closest), outcomes.size());
+                    observation,
+                    differences(observation, closest),
+                    traceThrough(closest),
+                    outcomes.size());
         }
         outcomes.forEach(it -> declined.add(it.transition()));
         matches.forEach(it -> declined.remove(it.transition()));
@@ -196,7 +199,10 @@ final class Execution {
                                             it -> initialDifferences(observation, it).size()))
                             .orElseThrow();
             throw mismatch(
-                    initialDifferences(observation, closest), traceTo(closest), candidates.size());
+                    observation,
+                    initialDifferences(observation, closest),
+                    traceTo(closest),
+                    candidates.size());
         }
         observations.add(observation);
         candidates = matches;
@@ -214,11 +220,23 @@ final class Execution {
                 graph.instance.setup().network());
     }
 
-    private DivergenceException mismatch(List<String> differences, Trace trace, int outcomeCount) {
+    private DivergenceException mismatch(
+            Observation observation, List<String> differences, Trace trace, int outcomeCount) {
+        var driverError = DriverErrors.in(observation, trace.last());
+        if (driverError.isPresent()) {
+            return new DivergenceException(driverError.get(), graph.instance, trace, null)
+                    .inDriver();
+        }
         var failure = new DivergenceException(differences.getFirst(), graph.instance, trace, null);
         differences.stream().skip(1).forEach(it -> failure.addNote("Also, " + it + "."));
         if (outcomeCount > 1) {
             failure.addNote("This is the closest of %s allowed outcomes.".formatted(outcomeCount));
+        }
+        if (!observations.isEmpty()
+                && observation.fieldsByOwner().equals(observations.getLast().fieldsByOwner())
+                && observation.sent().orElse(List.of()).isEmpty()) {
+            failure.addNote(
+                    "The last step had no observed effect. Check that the driver handles it.");
         }
         return failure;
     }
@@ -227,6 +245,14 @@ final class Execution {
         if (cause instanceof InterruptedException) {
             Thread.currentThread().interrupt();
         }
-        return new DivergenceException(activity + " threw " + cause, graph.instance, trace, cause);
+        var failure =
+                new DivergenceException(activity + " threw " + cause, graph.instance, trace, cause);
+        return system != null && DriverErrors.isThrownByDriver(cause, system)
+                ? failure.inDriver()
+                        .addNote(
+                                "The exception did not come from the implementation's code. Check"
+                                    + " that the driver handles this step, and the implementation's"
+                                    + " results.")
+                : failure;
     }
 }

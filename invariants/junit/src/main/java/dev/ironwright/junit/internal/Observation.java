@@ -99,12 +99,11 @@ record Observation(
             var fields = fieldsOf(value);
             if (!fields.containsKey(name)) {
                 return List.of(
-                        "the driver observes %s, but the model has no such field; %s"
+                        "%s is %s, but the model's %s has no such field"
                                 .formatted(
                                         fullPath,
-                                        fields.isEmpty()
-                                                ? "omit it"
-                                                : "use one of " + fields.keySet()));
+                                        ValueText.format(observed),
+                                        ValueText.format(ValueTrees.of(value))));
             }
             value = fields.get(name);
         }

@@ -19,5 +19,8 @@ public interface SystemUnderTest {
 
     Optional<List<Packet<?>>> takeSent() throws Exception;
 
+    /// Returns whether a class belongs to the driver, as opposed to the implementation.
+    boolean isDriverClass(String className);
+
     void close() throws Exception;
 }
