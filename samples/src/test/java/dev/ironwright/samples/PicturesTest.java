@@ -24,6 +24,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,23 @@ class PicturesTest {
         assertEquals(states.size(), diagrams.size());
         assertTrue(svg(diagrams.getLast()).contains(">" + last + "</text>"));
         diagrams.forEach(diagram -> assertFalse(svg(diagram).contains("threw")));
+    }
+
+    @Tag("long")
+    @Test
+    void ironKvDrawsACallerAndTheValueThatItWrites() {
+        var loaded = Loader.load("iron-kv:reroutes-writes");
+        var instance =
+                loaded.model().within(loaded.variant().orElseThrow().settings(), Optional.empty());
+        var report = Checker.check(instance, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
+        var states = report.verdict().counterexample().orElseThrow().states();
+        var pictures =
+                PictureDiagram.layOutAll(StatePictures.drawStates(instance, states)).stream()
+                        .map(PicturesTest::svg)
+                        .toList();
+        for (var text : List.of("idle", "locates the owner", "awaits host0", "key 1 = caller0")) {
+            assertTrue(pictures.stream().anyMatch(it -> it.contains(">" + text + "<")), text);
+        }
     }
 
     private static String svg(PictureDiagram diagram) {

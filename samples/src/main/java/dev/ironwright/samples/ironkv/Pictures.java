@@ -21,10 +21,7 @@ interface Pictures {
                                 ? box("key "
                                                 + key
                                                 + " = "
-                                                + state.h()
-                                                        .lookup(key)
-                                                        .map(String::valueOf)
-                                                        .orElse("none"))
+                                                + state.h().read("" + key).orElse("none"))
                                         .colour(owner)
                                         .strong()
                                 : box("key " + key + " → " + owner).colour(owner));
