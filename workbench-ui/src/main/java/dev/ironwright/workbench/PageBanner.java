@@ -113,7 +113,15 @@ final class PageBanner {
                             headline + afterStepsSuffix(stepCount),
                             "",
                             displayedTrace.violationDetail());
-            case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, MODEL_ERROR, DIVERGED, CLOSEST_TO_GOAL ->
+            case INCONCLUSIVE ->
+                    new Banner(Severity.CAUTION, headline, displayedTrace.violationDetail(), "");
+            case VIOLATED,
+                    NOT_INDUCTIVE,
+                    DEADLOCKED,
+                    FITTING_PREFIX,
+                    MODEL_ERROR,
+                    DIVERGED,
+                    CLOSEST_TO_GOAL ->
                     new Banner(
                             Severity.BAD,
                             headline + afterStepsSuffix(stepCount),

@@ -111,7 +111,14 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                 .orElse(DisplayedTrace.TraceOutcome.VIOLATED)) {
             case REACHED -> "Show the goal traces";
             case CLOSEST_TO_GOAL -> "Show the closest trace";
-            case VIOLATED, NOT_INDUCTIVE, LIVENESS_VIOLATED, DEADLOCKED, DIVERGED, MODEL_ERROR ->
+            case VIOLATED,
+                    NOT_INDUCTIVE,
+                    LIVENESS_VIOLATED,
+                    DEADLOCKED,
+                    DIVERGED,
+                    MODEL_ERROR,
+                    FITTING_PREFIX,
+                    INCONCLUSIVE ->
                     "Show the trace";
         };
     }

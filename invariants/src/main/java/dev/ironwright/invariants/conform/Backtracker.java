@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// The open choices of a bounded depth-first search, and the states known to be dead ends.
@@ -45,10 +46,17 @@ final class Backtracker {
     }
 
     /// Runs the latest untried alternative in its original state. Returns false if there is none.
-    boolean backtrack() {
+    ///
+    /// @param isPruned whether the search must not continue from the current state, for a reason
+    ///   that its snapshot does not include
+    boolean backtrack(BooleanSupplier isPruned) {
         while (hasChoices()) {
             var choice = choices.getLast();
             undoLog.revertTo(choice.undoPosition);
+            if (isPruned.getAsBoolean()) {
+                choices.removeLast();
+                continue;
+            }
             if (choice.alternatives.hasNext()) {
                 choice.alternatives.next().run();
                 return true;

@@ -16,6 +16,7 @@ public sealed interface ConformanceResult {
     /// The coverage of a conformance check.
     ///
     /// @param acceptedStepCount the number of logged steps that the model accepted
+    /// @param claimCount the number of claims that were not skipped at any point
     /// @param checkedStateCount the number of states in which invariants were checked
     /// @param notCompared everything that at least one line left undetermined
     /// @param skippedClaims the reason for each claim that was never or no longer checked
@@ -33,8 +34,7 @@ public sealed interface ConformanceResult {
             List<HostId> unloggedHosts,
             boolean hasGuesses) {
 
-        /// Returns the sentences that qualify a verdict, each with a leading space.
-        public String qualifications(boolean isViolation) {
+        private String qualifications(boolean isViolation) {
             var text =
                     unloggedHosts.isEmpty()
                             ? ""
@@ -45,15 +45,23 @@ public sealed interface ConformanceResult {
                                                     ", ",
                                                     " There is no log of ",
                                                     ", whose steps were not checked."));
-            if (!hasGuesses || claimCount == 0) {
-                return text;
+            if (isViolation) {
+                return text
+                        + (hasGuesses
+                                ? " This execution uses guessed values, but every fitting choice"
+                                        + " within the bounds leads to a violation."
+                                : "")
+                        + (hostCount > 1 ? " Concurrent steps may have run in another order." : "");
             }
-            return text
-                    + (isViolation
-                            ? " This execution uses guessed values, so the real run may differ. Log"
-                                    + " the omitted values to confirm the violation."
-                            : " Omitted values were guessed, so claims were checked on one of"
-                                    + " possibly several fitting executions.");
+            if (claimCount == 0) {
+                return text + " No claim was checked on the whole execution.";
+            }
+            if (hasGuesses) {
+                return text
+                        + " Omitted values were guessed, so claims were checked on one of possibly"
+                        + " several fitting executions.";
+            }
+            return text + (hostCount > 1 ? " Claims were checked on one interleaving." : "");
         }
 
         /// Returns the claims that timed out and were skipped from then on.
@@ -86,13 +94,34 @@ public sealed interface ConformanceResult {
 
     CheckCoverage coverage();
 
-    /// Returns the line at which the longest fitting prefix ends, if the logs do not fit.
-    default Optional<StepMismatch> mismatch() {
+    /// Returns the sentences that qualify the verdict, each with a leading space.
+    default String qualifications() {
         return switch (this) {
-            case StepMismatch it -> Optional.of(it);
-            case Inconclusive it -> Optional.of(it.longestPrefix());
-            case Conforms _, ClaimViolated _ -> Optional.empty();
+            case Conforms _ -> coverage().qualifications(false);
+            case ClaimViolated _ -> coverage().qualifications(true);
+            case StepMismatch _, Inconclusive _ -> "";
         };
+    }
+
+    /// A mismatch or a violation.
+    sealed interface Finding extends ConformanceResult {
+        String logLocation();
+
+        RecentSteps recentSteps();
+    }
+
+    /// Returns the mismatch or violation, even if it is unconfirmed.
+    default Optional<Finding> finding() {
+        return switch (this) {
+            case Finding it -> Optional.of(it);
+            case Inconclusive it -> Optional.of(it.unconfirmed());
+            case Conforms _ -> Optional.empty();
+        };
+    }
+
+    /// Returns the line at which the longest fitting prefix ends, if no execution was found.
+    default Optional<StepMismatch> mismatch() {
+        return finding().filter(StepMismatch.class::isInstance).map(StepMismatch.class::cast);
     }
 
     /// The model allows every logged step, and no sampled state violates a claim.
@@ -109,7 +138,7 @@ public sealed interface ConformanceResult {
             String problem,
             List<String> candidates,
             RecentSteps recentSteps)
-            implements ConformanceResult {
+            implements Finding {
 
         /// Returns the candidates, unless the problem already describes the only one.
         public List<String> details() {
@@ -119,21 +148,37 @@ public sealed interface ConformanceResult {
         }
     }
 
-    /// No fitting execution was found, but the search was incomplete.
+    /// The search was incomplete, or the logs fit executions with and without a violation.
     ///
-    /// @param longestPrefix the mismatch after the longest prefix that was found to fit
-    record Inconclusive(String reason, StepMismatch longestPrefix) implements ConformanceResult {
+    /// @param unconfirmed the violation in one fitting execution or, if no execution was found,
+    ///   the mismatch after the longest fitting prefix
+    record Inconclusive(String reason, Finding unconfirmed) implements ConformanceResult {
         @Override
         public CheckCoverage coverage() {
-            return longestPrefix.coverage();
+            return unconfirmed.coverage();
+        }
+
+        /// Returns the reason, followed by a sentence about the unconfirmed finding.
+        public String explanation() {
+            return reason
+                    + switch (unconfirmed) {
+                        case StepMismatch _ ->
+                                ". The logs may be correct; the search got as far as ";
+                        case ClaimViolated it ->
+                                ". The real run may be correct, but one fitting execution violates "
+                                        + it.violation().property()
+                                        + " at ";
+                    }
+                    + unconfirmed.logLocation()
+                    + ".";
         }
     }
 
-    /// The model allows the logged steps, but they lead to a state that violates a claim.
+    /// The model allows the logged steps, but every choice of omitted values violates a claim.
     record ClaimViolated(
             CheckCoverage coverage,
             String logLocation,
             Violation violation,
             RecentSteps recentSteps)
-            implements ConformanceResult {}
+            implements Finding {}
 }

@@ -23,6 +23,11 @@ record KnownHosts(
         this(modelInstance, modelInstance, ImmutableMap.of());
     }
 
+    /// Returns whether a host of the model stands for external programs, which need no log.
+    static boolean isClient(Instance instance, HostId host) {
+        return instance.setup().isOutside(instance.role(instance.indexOf(host)).state());
+    }
+
     boolean contains(HostId host) {
         return modelInstance.indexOf(host) >= 0 || clientStates.containsKey(host);
     }
@@ -39,7 +44,7 @@ record KnownHosts(
                                 new IllegalArgumentException(
                                         "the model has no role for host " + host));
         var initialState =
-                LogReplayer.initialOutcomes(modelInstance, modelInstance.indexOf(hostWithSameRole))
+                InitialStates.of(modelInstance, modelInstance.indexOf(hostWithSameRole))
                         .getFirst()
                         .next();
         return new KnownHosts(

@@ -5,6 +5,8 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.invariants.conform.ConformanceResult.CheckCoverage;
+import dev.ironwright.invariants.conform.ConformanceResult.ClaimViolated;
+import dev.ironwright.invariants.conform.ConformanceResult.StepMismatch;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
@@ -30,6 +32,9 @@ import java.util.stream.Stream;
 /// Each host's steps keep their order, and every receive follows its send. Timestamps only select
 /// the interleaving to try first. Steps of different hosts commute, so the search postpones a
 /// line only if steps of other hosts could give it further candidates.
+///
+/// A violation in a fitting execution may be due to a wrong guess. The search then continues with
+/// violations as dead ends, and confirms the violation only if it runs out of choices.
 public final class LogReplayer {
 
     private static final long ANY_SKEW = Long.MAX_VALUE;
@@ -41,7 +46,8 @@ public final class LogReplayer {
     private final UndoLog undoLog = new UndoLog();
     private final Backtracker backtracker = new Backtracker(undoLog, this::snapshot);
     private final ReplayedExecution execution;
-    private Optional<ConformanceResult> deepestFailure = Optional.empty();
+    private Optional<StepMismatch> deepestFailure = Optional.empty();
+    private Optional<ClaimViolated> suspectedViolation = Optional.empty();
     private long deepestFailureLineCount = -1;
     private long searchCost;
     private String unknownPacketLocation = "";
@@ -102,7 +108,11 @@ public final class LogReplayer {
         var omissions = new TreeSet<String>();
         instance.hosts().stream()
                 .filter(it -> !loggedHosts.contains(it))
-                .forEach(it -> omissions.add("the steps of " + it + ", which has no log"));
+                .map(it ->
+                        KnownHosts.isClient(instance, it)
+                                ? "external clients"
+                                : it + ", which has no log")
+                .forEach(it -> omissions.add("the steps of " + it));
         Capacity.of(instance.setup()).ifPresent(_ -> omissions.add("the capacity of channels"));
         instance.setup()
                 .faults()
@@ -115,7 +125,9 @@ public final class LogReplayer {
     private void chooseInitialState() {
         var location = logs.values().iterator().next().header.location();
         var startsByHost =
-                IntStream.range(0, instance.hosts().size()).mapToObj(this::fittingStarts).toList();
+                IntStream.range(0, instance.hosts().size())
+                        .mapToObj(i -> InitialStates.fitting(instance, logs, i))
+                        .toList();
         if (startsByHost.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b)
                 > Integer.MAX_VALUE) {
             throw new UnreadableLogException(
@@ -148,44 +160,6 @@ public final class LogReplayer {
                 -1, Iterators.transform(starts, moves -> () -> execution.start(moves, location)));
     }
 
-    private List<Outcome.Move<?>> fittingStarts(int hostIndex) {
-        var starts = List.<Outcome.Move<?>>copyOf(initialOutcomes(instance, hostIndex));
-        var log = logs.get(instance.hosts().get(hostIndex));
-        if (log == null) {
-            return starts;
-        }
-        var fitting =
-                starts.stream()
-                        .filter(it ->
-                                log.header.fields().difference(it.next(), it.next()).isEmpty())
-                        .distinct()
-                        .toList();
-        if (fitting.isEmpty()) {
-            throw new UnreadableLogException(
-                    "%s: the logged initial state %s differs from the model's, %s. Check the model and its bounds."
-                            .formatted(
-                                    log.header.location(),
-                                    log.header.fields().values(),
-                                    starts.getFirst().next()));
-        }
-        return fitting;
-    }
-
-    /// Returns the initial states of a host, with the packets that it sends initially.
-    static List<? extends Outcome.Move<?>> initialOutcomes(Instance modelInstance, int hostIndex) {
-        return switch (modelInstance
-                .role(hostIndex)
-                .start()
-                .apply(modelInstance.local(hostIndex))) {
-            case Outcome.Move<?> move -> List.of(move);
-            case Outcome.OneOf<?>(var alternatives) -> alternatives;
-            case Outcome.Skip<?> _, Outcome.Stay<?> _ ->
-                    throw new UnreadableLogException(
-                            "the model defines no initial state for host "
-                                    + modelInstance.hosts().get(hostIndex));
-        };
-    }
-
     /// Replays the lines that the hosts have written so far.
     ///
     /// @param maxLines the maximum number of lines to replay
@@ -194,13 +168,19 @@ public final class LogReplayer {
     public Optional<ConformanceResult> replayAvailableLines(long maxLines) throws IOException {
 
         for (long i = 0; i < maxLines; i++) {
+            if (execution.violation().isPresent() && !backtracker.hasChoices()) {
+                suspectViolation();
+                return resultOfExhaustedSearch();
+            }
             var pendingLogs = readPendingLines();
             hasCaughtUp = pendingLogs.isEmpty();
             if (hasCaughtUp) {
-                execution.checkLastState(false);
-                return execution.violation();
-            }
-            if (restartIfCostly(pendingLogs)) {
+                execution.checkLastState(suspectedViolation.isPresent());
+                if (execution.violation().isEmpty()) {
+                    return suspectedViolation.flatMap(_ -> resultOfAvoidedViolation());
+                }
+                suspectViolation();
+            } else if (restartIfCostly(pendingLogs)) {
                 continue;
             }
             if (searchCost > searchLimit) {
@@ -209,17 +189,24 @@ public final class LogReplayer {
                                 + keysToLog()
                                 + " on every step, or raise --search-limit of conform");
             }
-            if (!extend(pendingLogs) && !backtracker.backtrack()) {
+            if ((isPruned() || !extend(pendingLogs)) && !backtracker.backtrack(this::isPruned)) {
                 if (maxSkewMillis == ANY_SKEW) {
                     return resultOfExhaustedSearch();
                 }
                 restart(maxSkewMillis < MAX_BOUNDED_SKEW_MILLIS ? 2 * maxSkewMillis + 1 : ANY_SKEW);
             }
-            if (execution.violation().isPresent() && !backtracker.hasChoices()) {
-                return execution.violation();
-            }
         }
         return Optional.empty();
+    }
+
+    private void suspectViolation() {
+        suspectedViolation = suspectedViolation.or(execution::violation);
+        // From now on, every line counts towards the search limit, and no mismatch is reported.
+        deepestFailureLineCount = Long.MAX_VALUE;
+    }
+
+    private boolean isPruned() {
+        return suspectedViolation.isPresent() && execution.violation().isPresent();
     }
 
     /// A wrong guess fails much sooner if no host may run ahead of the others. A costly search
@@ -270,7 +257,9 @@ public final class LogReplayer {
                             + " take a step.");
         }
         execution.checkLastState(true);
-        return execution.violation().orElseGet(() -> new ConformanceResult.Conforms(coverage()));
+        return execution.violation().isEmpty()
+                ? new ConformanceResult.Conforms(coverage())
+                : replayAvailableLines(Long.MAX_VALUE).orElseThrow();
     }
 
     /// Returns the logs that have a line to replay, the earliest first.
@@ -360,7 +349,7 @@ public final class LogReplayer {
                             Sets.union(log.excluded, Set.copyOf(candidates)).immutableCopy(),
                             undoLog));
         }
-        if (alternatives.size() > 1) {
+        if (alternatives.size() > 1 || match.needsUnloggedPacket()) {
             execution.recordGuess();
         }
         backtracker.choose(execution.lineCount(), alternatives.iterator());
@@ -374,13 +363,14 @@ public final class LogReplayer {
         execution.append(log, candidate);
     }
 
-    /// Ghost variables are left out, because they cannot make a line fit.
+    /// Ghost variables cannot make a line fit, so they count only once violations are dead ends.
     private Object snapshot() {
         var state = execution.state();
         // Charging for the size lets the search limit bound memory too.
         searchCost += logs.size() + state.network().size() / 4;
         return List.of(
                 state.hostStates(),
+                suspectedViolation.flatMap(_ -> state.ghostState()),
                 state.network().snapshot(),
                 logs.values().stream().map(HostLog::snapshot).toList());
     }
@@ -398,24 +388,16 @@ public final class LogReplayer {
             other.reasons().forEach(it -> reasons.add(prefix + it));
         }
         try {
+            var rejectedStep =
+                    match.rejectedStep().map(it -> execution.toReplayedStep(match.log, line, it));
             deepestFailure =
-                    execution
-                            .violation()
-                            .or(() ->
-                                    Optional.of(
-                                            new ConformanceResult.StepMismatch(
-                                                    coverage(),
-                                                    line.location(),
-                                                    match.problem(),
-                                                    reasons,
-                                                    execution.recentSteps(
-                                                            match.rejectedStep()
-                                                                    .map(it ->
-                                                                            execution
-                                                                                    .toReplayedStep(
-                                                                                            match.log,
-                                                                                            line,
-                                                                                            it))))));
+                    Optional.of(
+                            new StepMismatch(
+                                    coverage(),
+                                    line.location(),
+                                    match.problem(),
+                                    reasons,
+                                    execution.recentSteps(rejectedStep)));
         } catch (IllegalArgumentException e) {
             throw new UnreadableLogException(line.location(), e);
         }
@@ -434,15 +416,27 @@ public final class LogReplayer {
                             + " omits a packet that may come from a host without a log. Log that"
                             + " packet, or that host");
         }
-        return Optional.of(deepestFailure.orElseThrow());
+        return Optional.of(finding());
+    }
+
+    private Optional<ConformanceResult> resultOfAvoidedViolation() {
+        return inconclusive(
+                coverage().sampledClaims().isEmpty()
+                        ? "the logs fit executions with and without a violation. Log "
+                                + keysToLog()
+                                + " on every step"
+                        : "claims were sampled, so a violation could not be confirmed. Use"
+                                + " --no-sampling of conform");
     }
 
     private Optional<ConformanceResult> inconclusive(String reason) {
-        var failure = deepestFailure.orElseThrow();
-        return Optional.of(
-                failure instanceof ConformanceResult.StepMismatch mismatch
-                        ? new ConformanceResult.Inconclusive(reason, mismatch)
-                        : failure);
+        return Optional.of(new ConformanceResult.Inconclusive(reason, finding()));
+    }
+
+    private ConformanceResult.Finding finding() {
+        return suspectedViolation.isPresent()
+                ? suspectedViolation.get()
+                : deepestFailure.orElseThrow();
     }
 
     /// Returns the coverage of the replay so far.

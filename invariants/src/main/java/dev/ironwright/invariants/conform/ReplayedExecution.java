@@ -38,14 +38,13 @@ final class ReplayedExecution {
     private final Set<String> sampledClaims = new TreeSet<>();
     private final OutsideInputs outsideInputs;
     private final List<ClaimSampler> samplers;
-    private final int claimCount;
     private final ReplayedSystemState state;
     private final ReplayedSystemState oldestRetainedState;
     private final Deque<ReplayedStep> recentSteps = new ArrayDeque<>();
     private KnownHosts knownHosts;
     private boolean hasGuesses;
     private Progress progress = new Progress(0, 0, 0, "", true, List.of());
-    private Optional<ConformanceResult> violation = Optional.empty();
+    private Optional<ConformanceResult.ClaimViolated> violation = Optional.empty();
 
     /// @param isChecked whether all claims have been checked in the last state
     /// @param restarts the restarts since the last step
@@ -81,12 +80,10 @@ final class ReplayedExecution {
                                         instance, it, timeout, outsideInputs, skippedClaims))
                         .toList();
         var claimNames = samplers.stream().flatMap(it -> it.claimNames().stream()).toList();
-        claimCount = claimNames.size();
         knownHosts = new KnownHosts(instance.claiming(claimNames));
         var hostStates =
                 IntStream.range(0, instance.hosts().size())
-                        .<Object>mapToObj(
-                                i -> LogReplayer.initialOutcomes(instance, i).getFirst().next())
+                        .<Object>mapToObj(i -> InitialStates.of(instance, i).getFirst().next())
                         .toList();
         state = new ReplayedSystemState(instance, limits.maxPackets(), hostStates, undoLog);
         oldestRetainedState =
@@ -117,7 +114,7 @@ final class ReplayedExecution {
         return readsInboxes;
     }
 
-    Optional<ConformanceResult> violation() {
+    Optional<ConformanceResult.ClaimViolated> violation() {
         return violation;
     }
 
@@ -308,19 +305,14 @@ final class ReplayedExecution {
         return new CheckCoverage(
                 logs.size(),
                 progress.steps,
-                claimCount,
+                samplers.stream().mapToInt(it -> it.claimNames().size()).sum(),
                 progress.checkedStates,
                 notCompared,
                 new TreeMap<>(skippedClaims),
                 List.copyOf(sampledClaims),
                 instance.hosts().stream()
-                        .filter(it -> !logs.containsKey(it) && !isClient(it))
+                        .filter(it -> !logs.containsKey(it) && !KnownHosts.isClient(instance, it))
                         .toList(),
                 hasGuesses);
-    }
-
-    private boolean isClient(HostId host) {
-        var role = instance.role(instance.indexOf(host)).state();
-        return instance.setup().clients().filter(it -> it.role().equals(role)).isPresent();
     }
 }

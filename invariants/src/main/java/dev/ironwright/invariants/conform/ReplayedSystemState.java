@@ -56,6 +56,10 @@ final class ReplayedSystemState {
         return network;
     }
 
+    Optional<Ghost<?>> ghostState() {
+        return ghostState;
+    }
+
     Object hostState(int hostIndex) {
         return hostStates.get(hostIndex);
     }

@@ -108,7 +108,7 @@ public final class StepLogs implements Closeable {
 
     /// Copies of the logs that are in use, such as backups, are allowed.
     private void rejectMisnamedLogs(Path folder, String fileSuffix) throws IOException {
-        var hosts = logFiles.stream().map(StepLogFile::host).toList();
+        var hosts = hosts();
         try (var entries = Files.list(folder)) {
             for (var path :
                     entries.filter(Files::isRegularFile)
@@ -170,6 +170,11 @@ public final class StepLogs implements Closeable {
             }
         }
         return headers.isEmpty() ? new JsonObject() : headers.getFirst();
+    }
+
+    /// The hosts that have a log.
+    public List<HostId> hosts() {
+        return logFiles.stream().map(StepLogFile::host).toList();
     }
 
     /// The name of the protocol that the hosts run.

@@ -29,7 +29,11 @@ final class UncheckableClaims {
             if (ClaimSampler.isSafetyClaim(claim)) {
                 if ((ClaimSampler.readsGhost(claim) && !unloggedRoles.isEmpty())
                         || unloggedRoles.stream().anyMatch(it -> reads(claim, it))) {
-                    reasons.put(claim.name(), "a host has no log");
+                    reasons.put(
+                            claim.name(),
+                            unloggedRoles.stream().allMatch(instance.setup()::isOutside)
+                                    ? "external clients are not logged"
+                                    : "a host has no log");
                 } else if (ClaimSampler.inputsOf(claim)
                         .anyMatch(it ->
                                 it instanceof Component.TheEnvironment

@@ -74,6 +74,14 @@ class ClaimSamplerTest {
         assertEquals(
                 Map.of("Heavy", ClaimSampler.TOO_SLOW, "Light", ClaimSampler.TOO_SLOW), skipped);
         assertEquals(List.of(), claims.claimNames());
+        skipped.put("Other", "unbounded domain");
+        var coverage =
+                new ConformanceResult.CheckCoverage(
+                        1, 1, 0, 1, List.of(), skipped, List.of(), List.of(), false);
+        assertEquals(List.of("Heavy", "Light"), coverage.timedOutClaimNames());
+        skipped.clear();
+        assertTrue(claims.check(Optional.empty(), state, knownHosts, false).isEmpty());
+        assertEquals(Map.of(), skipped);
     }
 
     @Test

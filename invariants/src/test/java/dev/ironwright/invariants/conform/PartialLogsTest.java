@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.Default;
+import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.HostAction;
+import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Protocol;
@@ -45,7 +47,30 @@ class PartialLogsTest {
 
         @Override
         public Setup setup(Bounds bounds) {
-            return new Setup().hosts(Node.class, 1, _ -> Outcome.to(new Node(0)));
+            return new Setup()
+                    .hosts(Node.class, 1, _ -> Outcome.to(new Node(0)))
+                    .ghost(new First(0));
+        }
+
+        record First(int amount) implements Ghost<First> {
+            @Override
+            public First after(HostStep step) {
+                return amount == 0 ? new First(((Add) step.action()).amount) : this;
+            }
+        }
+
+        record StartsHigh(At<Node> node, First first) implements Invariant {
+            @Override
+            public boolean holds() {
+                return node.state().sum < 4 || first.amount == 2;
+            }
+        }
+
+        record Small(At<Node> node) implements Invariant {
+            @Override
+            public boolean holds() {
+                return node.state().sum < 20;
+            }
         }
 
         record Add(int amount) implements HostAction<Node> {
@@ -159,6 +184,36 @@ class PartialLogsTest {
     }
 
     @Test
+    void violationIsConfirmedOnlyByAnExhaustiveSearch() throws IOException {
+        var lines = ADD.repeat(500);
+        assertInstanceOf(
+                ConformanceResult.ClaimViolated.class, conform(lines, "UTF-8", 1000, "Small"));
+        var result =
+                assertInstanceOf(
+                        ConformanceResult.Inconclusive.class, conform(lines, "UTF-8", 10, "Small"));
+        assertTrue(result.explanation().matches(".*search limit.*violates Small at .*:21."));
+    }
+
+    /// Both orders of the first two amounts lead to the same state, except for the ghost.
+    @Test
+    void violationThatAnotherExecutionAvoidsIsInconclusive() throws IOException {
+        var lines = ADD + "{'action':'Add','state':{'sum':3}}\n" + ADD;
+        var result =
+                assertInstanceOf(
+                        ConformanceResult.Inconclusive.class,
+                        conform(lines, "UTF-8", 10_000, "StartsHigh"));
+        assertTrue(result.reason().contains("with and without a violation"), result::reason);
+    }
+
+    @Test
+    void guessedViolationDoesNotHideAMismatch() throws IOException {
+        var lines = ADD.repeat(4) + "{'action':'Add','state':{'sum':99}}";
+        assertInstanceOf(
+                ConformanceResult.StepMismatch.class,
+                conform(lines, "UTF-8", 10_000, "StartsHigh"));
+    }
+
+    @Test
     void namesClaimsThatOnlyCoverTheBounds() throws IOException {
         var result =
                 conform(
@@ -170,6 +225,7 @@ class PartialLogsTest {
                         "Grows");
         assertInstanceOf(ConformanceResult.Conforms.class, result);
         assertEquals(Set.of("AddsAnAmount", "Counts"), result.coverage().skippedClaims().keySet());
+        assertEquals(1, result.coverage().claimCount());
     }
 
     @Test

@@ -8,9 +8,13 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.reference.FaultyProtocol;
 import dev.ironwright.explorer.reference.State;
 import dev.ironwright.explorer.reference.Steps;
+import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Protocol;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.testing.Seeds;
@@ -31,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Logs random executions of random models, damages one line, and compares the verdicts with an
 /// oracle that tries every interleaving and fault in the reference semantics.
@@ -107,9 +112,11 @@ class RandomLogsTest {
         };
     }
 
-    private record Oracle(Instance instance, Steps steps, Set<Object> seen) {
+    private record Oracle(
+            Instance instance, Steps steps, Set<Object> seen, Predicate<State> isAllowed) {
 
         boolean fits(State state, List<List<Line>> logs) {
+            if (!isAllowed.test(state)) return false;
             if (logs.stream().allMatch(List::isEmpty)) return true;
             if (!seen.add(List.of(state, logs))) return false;
             for (int host = 0; host < logs.size(); host++) {
@@ -144,11 +151,13 @@ class RandomLogsTest {
     @Tag("long")
     @Test
     void manyVerdictsMatchTheOracle() throws IOException {
-        compare(400);
+        assertEquals(3, compare(400).size());
     }
 
-    private void compare(int count) throws IOException {
+    /// Returns the kinds of verdict that occurred with a claim.
+    private Set<Class<?>> compare(int count) throws IOException {
         var model = Model.of(FaultyProtocol.class);
+        var violationVerdicts = new HashSet<Class<?>>();
         var verdicts = new HashSet<Boolean>();
         for (int i = 0; i < count; i++) {
             var random = Seeds.random(i);
@@ -161,7 +170,7 @@ class RandomLogsTest {
                                     model.actions().stream()
                                             .filter(it -> names.contains(it.name()))
                                             .toList(),
-                                    List.of())
+                                    Model.of(LocalClaims.class).claims())
                             .within(
                                     Map.of(
                                             "seed",
@@ -177,15 +186,68 @@ class RandomLogsTest {
             if (logs.stream().flatMap(List::stream).filter(it -> it.action != null).count() < 2)
                 continue;
             assertTrue(agrees(instance, logs, random), "model " + i + ": " + logs);
+            violationVerdicts.addAll(compareViolations(instance, steps, logs));
             var written = logs.stream().filter(it -> !it.isEmpty()).toList();
             damage(written.get(random.nextInt(written.size())), random);
             boolean fits =
-                    new Oracle(instance, steps, new HashSet<>())
+                    new Oracle(instance, steps, new HashSet<>(), _ -> true)
                             .fits(steps.initial().getFirst(), logs);
             assertEquals(fits, agrees(instance, logs, random), "model " + i + ": " + logs);
             verdicts.add(fits);
         }
         assertEquals(Set.of(true, false), verdicts);
+        return violationVerdicts;
+    }
+
+    /// Its claims read one host each, so the interleaving cannot affect them.
+    static final class LocalClaims implements Protocol<FaultyProtocol.Bounds> {
+        @Override
+        public Setup setup(FaultyProtocol.Bounds bounds) {
+            return new FaultyProtocol().setup(bounds);
+        }
+
+        record Zero(At<FaultyProtocol.Walker> walker) implements Invariant {
+            @Override
+            public boolean holds() {
+                return walker.id().index() != 0 || walker.state().n() == 0;
+            }
+        }
+
+        record One(At<FaultyProtocol.Walker> walker) implements Invariant {
+            @Override
+            public boolean holds() {
+                return walker.id().index() != 0 || walker.state().n() == 1;
+            }
+        }
+    }
+
+    /// Claims that the first host keeps its initial value. Returns the kinds of verdict.
+    private Set<Class<?>> compareViolations(Instance instance, Steps steps, List<List<Line>> logs)
+            throws IOException {
+        var start = steps.initial().getFirst();
+        int value = valueOf(start, 0);
+        boolean isAvoidable =
+                new Oracle(instance, steps, new HashSet<>(), it -> valueOf(it, 0) == value)
+                        .fits(start, logs);
+        var verdicts = new HashSet<Class<?>>();
+        for (int limit : List.of(40, 999, 1_000_000)) {
+            try (var stepLogs = new StepLogs(folder, ".log")) {
+                var result =
+                        stepLogs.replayToEnd(
+                                instance.claiming(List.of(value == 0 ? "Zero" : "One")),
+                                new LogReplayer.Effort(limit, false));
+                if (limit < 1000
+                        && result instanceof ConformanceResult.Inconclusive it
+                        && it.reason().contains("search limit")) continue;
+                assertTrue(result.mismatch().isEmpty(), logs::toString);
+                assertEquals(
+                        !isAvoidable,
+                        result instanceof ConformanceResult.ClaimViolated,
+                        logs::toString);
+                verdicts.add(result.getClass());
+            }
+        }
+        return verdicts;
     }
 
     private static List<List<Line>> logRandomWalk(
@@ -268,8 +330,8 @@ class RandomLogsTest {
             Files.writeString(folder.resolve(i + ".log"), text.toString().replace('\'', '"'));
         }
         try (var stepLogs = new StepLogs(folder, ".log")) {
-            var result = stepLogs.replayToEnd(instance);
-            checkWithRestarts(instance, result);
+            var result = stepLogs.replayToEnd(instance.claiming(List.of()));
+            checkWithRestarts(instance.claiming(List.of()), result);
             if (result instanceof ConformanceResult.Conforms) return true;
             var prefix =
                     assertInstanceOf(ConformanceResult.StepMismatch.class, result).recentSteps();

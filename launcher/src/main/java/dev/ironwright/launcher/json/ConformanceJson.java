@@ -61,16 +61,10 @@ public record ConformanceJson(
                 result instanceof ConformanceResult.Inconclusive inconclusive
                         ? inconclusive.reason()
                         : null,
-                switch (result) {
-                    case ConformanceResult.Conforms _ -> null;
-                    case ConformanceResult.Inconclusive it -> it.longestPrefix().logLocation();
-                    case ConformanceResult.StepMismatch mismatchResult ->
-                            mismatchResult.logLocation();
-                    case ConformanceResult.ClaimViolated violationResult ->
-                            violationResult.logLocation();
-                },
+                result.finding().map(ConformanceResult.Finding::logLocation).orElse(null),
                 result.mismatch().map(ConformanceResult.StepMismatch::problem).orElse(null),
-                result instanceof ConformanceResult.ClaimViolated violationResult
+                result.finding().orElse(null)
+                                instanceof ConformanceResult.ClaimViolated violationResult
                         ? violationResult.violation().property()
                         : null,
                 trace.orElse(null));

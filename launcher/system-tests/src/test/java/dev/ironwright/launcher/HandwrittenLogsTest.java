@@ -94,7 +94,7 @@ class HandwrittenLogsTest {
     void rejectsMisnamedAndEmptyLogsAndNamesMissingOnes() throws IOException {
         log(0, "'action':'Give','parameters':['host1',1]");
         var copy = Files.copy(file(2), folder.resolve("host2.jsonl"));
-        assertFalse(expect(0, "Agrees").contains("guessed"));
+        assertFalse(expect(0, "Claims were checked on one interleaving.").contains("guessed"));
         Files.writeString(file(2), "\n");
         expect(151, "the log is empty");
         Files.delete(file(2));
@@ -130,7 +130,23 @@ class HandwrittenLogsTest {
         log(0, "'action':'Give'");
         log(1, "'action':'Take'");
         expect(0, "one of possibly several", "--set", "cap=4");
-        expect(12, "uses guessed values", "--set", "cap=4", "--set", "amounts=2,1");
+        expect(78, "one fitting execution violates Cap", "--set", "cap=4", "--set", "amounts=2,1");
+        expect(12, "uses guessed values, but every", "--set", "cap=3");
+    }
+
+    @Test
+    void externalClientsAreNotReportedAsMissingLogs() throws IOException {
+        Files.delete(file(1));
+        Files.delete(file(2));
+        Files.writeString(file(0), "");
+        log(0, "'host':'host0','protocol':'iron-kv','bounds':{'hosts':2}");
+        log(
+                0,
+                "'action':'ReceivePacket','received':{'host':'client7','message':{'#':'Ack','seqno':1}}");
+        var run = Run.of("conform", folder.toString(), "--format", "json");
+        assertEquals(0, run.exit(), () -> run.out() + run.err());
+        assertEquals("[\"host1\"]", run.json().get("unloggedHosts").toString());
+        assertFalse(run.out().contains("administrator0"), run::out);
     }
 
     @Test

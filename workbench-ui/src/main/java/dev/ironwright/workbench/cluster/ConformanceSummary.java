@@ -2,6 +2,7 @@ package dev.ironwright.workbench.cluster;
 
 import dev.ironwright.invariants.conform.ConformanceResult;
 import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.workbench.services.ConformanceProgress;
 
 import java.util.ArrayList;
@@ -23,25 +24,22 @@ final class ConformanceSummary {
     }
 
     private static String describeFailure(ConformanceProgress progress, ConformanceResult result) {
+        var stepCount = TextFormat.formatCount(progress.checkedStepCount(), "step");
         return switch (result) {
             case ConformanceResult.Conforms _ -> describeConformance(progress);
             case ConformanceResult.StepMismatch it ->
-                    "After %,d steps, a server diverges from the model: %s%n%s"
-                            .formatted(progress.checkedStepCount(), it.problem(), it.logLocation());
+                    "After %s, a server diverges from the model: %s%n%s"
+                            .formatted(stepCount, it.problem(), it.logLocation());
             case ConformanceResult.Inconclusive it ->
-                    "Inconclusive after %,d steps: %s.%n%s"
-                            .formatted(
-                                    progress.checkedStepCount(),
-                                    it.reason(),
-                                    it.longestPrefix().logLocation());
+                    "Inconclusive after %s: %s".formatted(stepCount, it.explanation());
             case ConformanceResult.ClaimViolated(
                             var _,
                             var logLocation,
                             var violation,
                             var steps) ->
-                    "After %,d steps, a claim is violated: %s%n%s"
+                    "After %s, a claim is violated: %s%n%s"
                             .formatted(
-                                    progress.checkedStepCount(),
+                                    stepCount,
                                     CallFormatter.of(steps.instanceWithClients())
                                             .formatCall(violation.tuple()),
                                     logLocation);
@@ -81,8 +79,12 @@ final class ConformanceSummary {
         var lines = new ArrayList<String>();
         conformance
                 .flatMap(ConformanceProgress::failure)
+                .filter(ConformanceResult.StepMismatch.class::isInstance)
                 .flatMap(ConformanceResult::mismatch)
-                .ifPresent(it -> lines.addAll(it.details()));
+                .ifPresent(it -> it.details().forEach(candidate -> lines.add("• " + candidate)));
+        if (!lines.isEmpty()) {
+            lines.addFirst("Candidates for the next step:");
+        }
         conformance.ifPresent(it -> lines.addAll(it.caveats()));
         return String.join("\n", lines);
     }

@@ -9,6 +9,7 @@ import dev.ironwright.workbench.trace.ControlledTraceViewModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
+import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.SetChangeListener;
 import javafx.geometry.Insets;
@@ -17,6 +18,7 @@ import javafx.scene.Node;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -60,7 +62,7 @@ final class StepsPane extends VBox {
                 .addAll(
                         createHeader(diagram, exploreCommand),
                         createVerdictBar(onOpenTrace),
-                        createDetailsLabel(),
+                        createDetailsPane(),
                         diagram,
                         createSelectedStepPane(diagram));
     }
@@ -118,18 +120,19 @@ final class StepsPane extends VBox {
         return menuItem;
     }
 
-    private Label createDetailsLabel() {
+    private Node createDetailsPane() {
         var label = new Label();
         label.setId("conformance-details");
         label.setWrapText(true);
-        label.setMaxHeight(MAX_DETAILS_HEIGHT);
         label.setPadding(new Insets(4, 12, 4, 12));
         label.textProperty().bind(viewModel.conformanceProperty().map(ConformanceSummary::details));
-        label.managedProperty().bind(label.textProperty().isNotEmpty());
-        var tooltip = Buttons.createTooltip("");
-        tooltip.textProperty().bind(label.textProperty());
-        label.setTooltip(tooltip);
-        return label;
+        var pane = new ScrollPane(label);
+        pane.setFitToWidth(true);
+        pane.prefHeightProperty().bind(Bindings.min(label.heightProperty(), MAX_DETAILS_HEIGHT));
+        pane.setMinHeight(USE_PREF_SIZE);
+        pane.visibleProperty().bind(label.textProperty().isNotEmpty());
+        pane.managedProperty().bind(pane.visibleProperty());
+        return pane;
     }
 
     private HBox createVerdictBar(Consumer<DisplayedTrace> onOpenTrace) {
@@ -154,9 +157,14 @@ final class StepsPane extends VBox {
                                     ? ConformanceSummary.describe(
                                             viewModel.conformanceProperty().get())
                                     : errorMessage);
-                    boolean hasFailed = counterexample.isPresent() || !errorMessage.isEmpty();
                     row.getStyleClass()
-                            .setAll("cluster-verdict", hasFailed ? "cluster-bad" : "cluster-good");
+                            .setAll(
+                                    "cluster-verdict",
+                                    errorMessage.isEmpty()
+                                            ? counterexample
+                                                    .map(StepsPane::styleClassOf)
+                                                    .orElse("cluster-good")
+                                            : "cluster-bad");
                     Panes.setShown(openTraceLink, counterexample.isPresent());
                 };
         viewModel.conformanceProperty().subscribe(refreshView);
@@ -164,6 +172,12 @@ final class StepsPane extends VBox {
         viewModel.errorMessageProperty().subscribe(refreshView);
         refreshView.run();
         return row;
+    }
+
+    private static String styleClassOf(DisplayedTrace trace) {
+        return trace.outcome() == DisplayedTrace.TraceOutcome.INCONCLUSIVE
+                ? "cluster-caution"
+                : "cluster-bad";
     }
 
     /// Creates the pane that describes the selected step. Its text is also the diagram's
@@ -203,7 +217,7 @@ final class StepsPane extends VBox {
 
     private String formattedTime() {
         var epochMillis = viewModel.selectedStepMillis();
-        return epochMillis.isEmpty()
+        return epochMillis.orElse(0) == 0
                 ? ""
                 : TIME_FORMAT.format(
                         Instant.ofEpochMilli(epochMillis.getAsLong())

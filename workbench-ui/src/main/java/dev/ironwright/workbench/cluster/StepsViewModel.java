@@ -232,21 +232,21 @@ public final class StepsViewModel {
     private void drawLatestSteps(ConformanceProgress progress) {
         var recentSteps =
                 progress.failure()
-                        .flatMap(StepsViewModel::stepsToFailure)
+                        .flatMap(ConformanceResult::finding)
+                        .map(ConformanceResult.Finding::recentSteps)
                         .orElse(progress.recentSteps());
         latestProgress = Optional.of(progress);
-        traceViewModel.setEndsInViolation(progress.failure().isPresent());
+        traceViewModel.setEndsInViolation(
+                progress.failure().filter(StepsViewModel::endsInFailedStep).isPresent());
         drawSteps(recentSteps, recentSteps.size());
     }
 
-    private static Optional<RecentSteps> stepsToFailure(ConformanceResult result) {
-        return switch (result) {
-            case ConformanceResult.Conforms _ -> Optional.empty();
-            case ConformanceResult.StepMismatch mismatch -> Optional.of(mismatch.recentSteps());
-            case ConformanceResult.Inconclusive it -> stepsToFailure(it.longestPrefix());
-            case ConformanceResult.ClaimViolated claimViolation ->
-                    Optional.of(claimViolation.recentSteps());
-        };
+    /// A rejected step is shown only if its line identifies it.
+    private static boolean endsInFailedStep(ConformanceResult result) {
+        return result instanceof ConformanceResult.ClaimViolated
+                || (result instanceof ConformanceResult.StepMismatch it
+                        && it.recentSteps().omittedStepCount() + it.recentSteps().size()
+                                > it.coverage().acceptedStepCount());
     }
 
     /// Redraws the sequence diagram in the background, and selects step `stepNumber`. If the user
@@ -342,11 +342,11 @@ public final class StepsViewModel {
             case ConformanceResult.Inconclusive it ->
                     Optional.of(
                             toDisplayedTrace(
-                                    it.longestPrefix().recentSteps(),
-                                    DisplayedTrace.TraceOutcome.MODEL_ERROR,
-                                    "may differ from its servers",
-                                    it.reason(),
-                                    it.longestPrefix().logLocation()));
+                                    it.unconfirmed().recentSteps(),
+                                    DisplayedTrace.TraceOutcome.INCONCLUSIVE,
+                                    "has inconclusive logs",
+                                    it.explanation(),
+                                    ""));
             case ConformanceResult.StepMismatch(
                             var _,
                             var logLocation,
@@ -356,7 +356,9 @@ public final class StepsViewModel {
                     Optional.of(
                             toDisplayedTrace(
                                     steps,
-                                    DisplayedTrace.TraceOutcome.MODEL_ERROR,
+                                    endsInFailedStep(result)
+                                            ? DisplayedTrace.TraceOutcome.MODEL_ERROR
+                                            : DisplayedTrace.TraceOutcome.FITTING_PREFIX,
                                     "differs from its servers",
                                     detail,
                                     logLocation));
@@ -388,6 +390,6 @@ public final class StepsViewModel {
                 trace,
                 ending,
                 initialStateTitle,
-                detail + "\n" + logLocation);
+                (detail + "\n" + logLocation).strip());
     }
 }

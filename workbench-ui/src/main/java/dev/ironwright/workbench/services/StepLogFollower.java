@@ -130,8 +130,12 @@ final class StepLogFollower implements AutoCloseable {
         }
         var boundValues = loadedModel.model().bounds().values(configuredInstance.bounds());
         var settings = new HashMap<>(Maps.transformValues(boundValues, BoundsType::setting));
-        settings.putAll(stepLogs.get().boundSettings());
-        settings.putAll(stepLogs.get().inferHostCountBounds(loadedModel.model(), settings));
+        var logged =
+                loadedModel.model().bounds().withAddedParameters(stepLogs.get().boundSettings());
+        settings.putAll(logged);
+        if (!configuredInstance.hosts().containsAll(stepLogs.get().hosts())) {
+            settings.putAll(stepLogs.get().inferHostCountBounds(loadedModel.model(), logged));
+        }
         var network = Optional.of(configuredInstance.setup().network());
         var instance = loadedModel.model().within(settings, network);
         var replayer = stepLogs.get().createLiveReplayer(instance, RETENTION_LIMITS);
@@ -151,12 +155,13 @@ final class StepLogFollower implements AutoCloseable {
         }
         return replaySession.map(it -> {
             var recentSteps = it.replayer.recentSteps();
-            var checkedCounts =
-                    mismatch.map(ConformanceResult::coverage).orElseGet(it.replayer::coverage);
+            var result =
+                    mismatch.orElseGet(
+                            () -> new ConformanceResult.Conforms(it.replayer.coverage()));
+            var checkedCounts = result.coverage();
             var caveats = new ArrayList<>(checkedCounts.caveats());
-            var qualifications = checkedCounts.qualifications(mismatch.isPresent());
-            if (!qualifications.isEmpty()
-                    && mismatch.flatMap(ConformanceResult::mismatch).isEmpty()) {
+            var qualifications = result.qualifications();
+            if (!qualifications.isEmpty()) {
                 caveats.addFirst(qualifications.strip());
             }
             return new ConformanceProgress(

@@ -134,7 +134,7 @@ final class StepsView extends ListView<StepRow> {
         private static Optional<String> endingStyleClass(TraceOutcome ending) {
             return switch (ending) {
                 case REACHED -> Optional.of("step-reached");
-                case CLOSEST_TO_GOAL -> Optional.empty();
+                case CLOSEST_TO_GOAL, FITTING_PREFIX, INCONCLUSIVE -> Optional.empty();
                 case VIOLATED,
                         NOT_INDUCTIVE,
                         LIVENESS_VIOLATED,
@@ -248,7 +248,8 @@ final class StepsView extends ListView<StepRow> {
                                 Icons.of(Feather.X_CIRCLE, "icon-bad");
                         case DEADLOCKED -> Icons.of(Feather.SLASH, "icon-bad");
                         case REACHED -> Icons.of(Feather.FLAG, "icon-good");
-                        case CLOSEST_TO_GOAL -> Icons.of(Feather.FLAG, "icon-caution");
+                        case CLOSEST_TO_GOAL, FITTING_PREFIX, INCONCLUSIVE ->
+                                Icons.of(Feather.FLAG, "icon-caution");
                     };
             var iconBox = new HBox(icon);
             iconBox.setAlignment(Pos.CENTER);

@@ -248,12 +248,7 @@ public final class ConformCommand implements Command {
     }
 
     private static Optional<RecentSteps> recentSteps(ConformanceResult conformanceResult) {
-        return switch (conformanceResult) {
-            case ConformanceResult.Conforms _ -> Optional.empty();
-            case ConformanceResult.StepMismatch mismatch -> Optional.of(mismatch.recentSteps());
-            case ConformanceResult.Inconclusive it -> recentSteps(it.longestPrefix());
-            case ConformanceResult.ClaimViolated violation -> Optional.of(violation.recentSteps());
-        };
+        return conformanceResult.finding().map(ConformanceResult.Finding::recentSteps);
     }
 
     private static List<String> resultLines(
@@ -297,7 +292,8 @@ public final class ConformCommand implements Command {
                 LineWrapper.wrap(
                         verdictLine
                                 + (assumptions.isEmpty() || verdictLine.endsWith(".") ? "" : ".")
-                                + String.join("", assumptions),
+                                + String.join("", assumptions)
+                                + conformanceResult.qualifications(),
                         "  "));
         if (!(conformanceResult instanceof ConformanceResult.Conforms)) {
             lines.add(
@@ -310,29 +306,21 @@ public final class ConformCommand implements Command {
     private static String verdict(
             ConformanceResult conformanceResult, LoadedModel loadedModel, Console console) {
         var style = console.outStyle();
-        var coverage = conformanceResult.coverage();
         return switch (conformanceResult) {
             case ConformanceResult.Conforms _ ->
                     style.styleSuccess("Agrees: ")
                             + loadedModel.modelName()
-                            + " allows every logged step."
-                            + coverage.qualifications(false);
+                            + " allows every logged step.";
             case ConformanceResult.StepMismatch it ->
                     style.styleError("Differs: ") + it.logLocation() + ": " + it.problem();
-            case ConformanceResult.Inconclusive it ->
-                    "Inconclusive: "
-                            + it.reason()
-                            + ". The logs may be correct; the search got as far as "
-                            + it.longestPrefix().logLocation()
-                            + ".";
+            case ConformanceResult.Inconclusive it -> "Inconclusive: " + it.explanation();
             case ConformanceResult.ClaimViolated(var _, var location, var violation, var _) ->
                     style.styleError("Violated: ")
                             + location
                             + ": "
                             + ModelDescriptions.formatClaimInstance(
                                     violation.tuple(), loadedModel.instance())
-                            + " is false after this step."
-                            + coverage.qualifications(true);
+                            + " is false after this step.";
         };
     }
 

@@ -85,6 +85,10 @@ public record DisplayedTrace(
         MODEL_ERROR("error"),
         /// An execution at whose end an implementation differed from the model.
         DIVERGED("divergence"),
+        /// The logged steps that fit the model, before one that does not.
+        FITTING_PREFIX("differs"),
+        /// Logged steps that end in an unconfirmed mismatch or violation.
+        INCONCLUSIVE("inconclusive"),
         REACHED("reached"),
         /// The closest approach to an unreachable goal.
         CLOSEST_TO_GOAL("unreached");
@@ -114,7 +118,7 @@ public record DisplayedTrace(
     public boolean endsInFailure() {
         int lastStateIndex = trace.length() - 1;
         return switch (outcome) {
-            case REACHED, CLOSEST_TO_GOAL -> false;
+            case REACHED, CLOSEST_TO_GOAL, FITTING_PREFIX, INCONCLUSIVE -> false;
             case LIVENESS_VIOLATED -> loopStartIndex.orElse(lastStateIndex) == lastStateIndex;
             case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, DIVERGED, MODEL_ERROR -> true;
         };
