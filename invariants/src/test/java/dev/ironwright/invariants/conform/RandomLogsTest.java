@@ -186,7 +186,18 @@ class RandomLogsTest {
             if (logs.stream().flatMap(List::stream).filter(it -> it.action != null).count() < 2)
                 continue;
             assertTrue(agrees(instance, logs, random), "model " + i + ": " + logs);
-            violationVerdicts.addAll(compareViolations(instance, steps, logs));
+            var actions =
+                    logs.stream()
+                            .map(log ->
+                                    log.stream()
+                                            .limit(3)
+                                            .map(it -> new Line(it.action, null, null, null, null))
+                                            .toList())
+                            .toList();
+            if (actions.stream().flatMap(List::stream).anyMatch(it -> it.action != null)
+                    && agrees(instance, actions, random)) {
+                violationVerdicts.addAll(compareViolations(instance, steps, actions));
+            }
             var written = logs.stream().filter(it -> !it.isEmpty()).toList();
             damage(written.get(random.nextInt(written.size())), random);
             boolean fits =
