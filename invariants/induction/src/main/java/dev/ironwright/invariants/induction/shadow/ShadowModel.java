@@ -5,12 +5,10 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 
+import dev.ironwright.invariants.reading.ModelCopyLoader;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Records;
 
-import java.io.IOException;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.util.HashMap;
@@ -20,25 +18,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.regex.Pattern;
 
 /// A second copy of a model's classes, with [ReadBarriers]. It runs on lists and maps that
 /// contain [Placeholder]s. It only supplies dependencies; results come from the model itself.
-public final class ShadowModel extends ClassLoader {
-    private static final Pattern LIBRARY_PREFIX =
-            Pattern.compile(
-                    "\\[|(java|com.google.common|org.pcollections|dev.ironwright.protocols)\\.");
-
+public final class ShadowModel extends ModelCopyLoader {
     private final Map<Class<?>, Class<?>> copiedClasses = new HashMap<>();
 
     public ShadowModel(Class<?> protocolClass) {
-        super("shadow", protocolClass.getClassLoader());
+        super("shadow", protocolClass, ReadBarriers.class);
         clearAssertionStatus();
         setDefaultAssertionStatus(protocolClass.desiredAssertionStatus());
     }
 
     static boolean isLibrary(String className) {
-        return LIBRARY_PREFIX.matcher(className).lookingAt();
+        return className.startsWith("[") || isLibraryClass(className);
     }
 
     /// Converts a value or a class for use by the copy, preserving the order of iteration.
@@ -83,41 +76,7 @@ public final class ShadowModel extends ClassLoader {
     }
 
     @Override
-    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (name.equals(ReadBarriers.class.getName())) {
-            return ReadBarriers.class;
-        }
-        if (isLibrary(name)) {
-            return super.loadClass(name, resolve);
-        }
-        synchronized (getClassLoadingLock(name)) {
-            var loadedClass = findLoadedClass(name);
-            return loadedClass != null ? loadedClass : findClass(name);
-        }
-    }
-
-    @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
-        // The copy must iterate and overflow like the class that the model's loader defined.
-        var path = name.replace('.', '/');
-        var rewritten = getParent().getResourceAsStream(path + ".rewritten");
-        try (var in =
-                rewritten != null ? rewritten : getParent().getResourceAsStream(path + ".class")) {
-            if (in == null) {
-                throw new ClassNotFoundException(name);
-            }
-            var bytes = withBarriers(in.readAllBytes());
-            return defineClass(name, bytes, 0, bytes.length);
-        } catch (IOException e) {
-            throw new ClassNotFoundException(name, e);
-        }
-    }
-
-    private byte[] withBarriers(byte[] bytes) {
-        var resolver =
-                ClassHierarchyResolver.ofResourceParsing(getParent())
-                        .orElse(ClassHierarchyResolver.defaultResolver());
-        var classFile = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(resolver));
+    protected byte[] instrument(String className, byte[] bytes) {
         return classFile.transformClass(
                 classFile.parse(bytes),
                 (builder, element) -> {
