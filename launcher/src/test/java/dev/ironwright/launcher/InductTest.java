@@ -1,6 +1,7 @@
 package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -117,6 +118,7 @@ class InductTest {
                 run.out());
         assertTrue(run.out().contains("Relevant parts of the state:"), run.out());
         assertTrue(run.verdict().startsWith("not inductive"), run.out());
+        assertFalse(run.out().contains("bug"), run.out());
     }
 
     @ParameterizedTest
@@ -244,6 +246,21 @@ class InductTest {
                 record Stop() implements Final { public boolean holds() { return true; } }
             }
             """;
+
+    @ParameterizedTest
+    @CsvSource({"at.index() == 0, true", "new Host(false, new Host(true"})
+    void verdictReportsAReachableViolationAsABug(String correct, String wrong) throws IOException {
+        var file = Files.writeString(folder.resolve("Token.java"), TOKEN.replace(correct, wrong));
+        var run = Run.of("induct", file.toString(), "--workers", "1");
+        assertEquals(16, run.exit(), run.out() + run.err());
+        assertTrue(
+                run.out()
+                        .replaceAll("\\s+", " ")
+                        .contains(
+                                "not inductive: the model has a bug, since an execution violates"
+                                        + " OneHas;"),
+                run::out);
+    }
 
     @Test
     void proposedLemmaCompilesInTheModelAndHolds() throws IOException {

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.induction;
 import com.google.common.collect.ImmutableMap;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.domain.DomainSize;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.protocols.Claim;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The result of an induction check: initiation, consecution and implied properties.
@@ -74,7 +76,7 @@ public record InductionReport(
             Optional<InitiationFailure> failure,
             Optional<String> undecidedReason) {
 
-        /// `holds`, `brokenClaimNames` or `unknown`.
+        /// `holds`, `broken` or `unknown`.
         public String label() {
             if (failure.isPresent()) {
                 return "broken";
@@ -187,15 +189,26 @@ public record InductionReport(
 
     /// Returns the names of the claims that have a counterexample.
     public Set<String> brokenClaimNames() {
+        return failedClaimNames(ObligationOutcome.Broken.class::isInstance);
+    }
+
+    /// Returns the names of the claims that an execution from an initial state violates.
+    public Set<String> violatedClaimNames() {
+        return failedClaimNames(outcome ->
+                outcome instanceof ObligationOutcome.Broken(var counterexample)
+                        && counterexample.reachability() instanceof ReachabilityResult.Reachable);
+    }
+
+    private Set<String> failedClaimNames(Predicate<ObligationOutcome> isFailure) {
         var claimNames = new TreeSet<String>();
         initiationResults.stream()
                 .filter(checkResult -> checkResult.failure().isPresent())
                 .forEach(checkResult -> claimNames.add(checkResult.invariantName()));
         consecutionResults.stream()
-                .filter(checkResult -> checkResult.outcome() instanceof ObligationOutcome.Broken)
+                .filter(checkResult -> isFailure.test(checkResult.outcome()))
                 .forEach(checkResult -> claimNames.add(checkResult.invariantName()));
         implications.stream()
-                .filter(checkResult -> checkResult.outcome() instanceof ObligationOutcome.Broken)
+                .filter(checkResult -> isFailure.test(checkResult.outcome()))
                 .forEach(checkResult -> claimNames.add(checkResult.propertyName()));
         return claimNames;
     }

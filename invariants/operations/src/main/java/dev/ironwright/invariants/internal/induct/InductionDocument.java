@@ -343,7 +343,17 @@ public record InductionDocument(InductionReport inductionReport) {
                         + ", "
                         + TextFormat.formatDuration(inductionReport.elapsed());
         if (inductionReport.isRefuted()) {
-            return Sentence.bad("not inductive", ": " + statisticsText);
+            var violatedNames = List.copyOf(inductionReport.violatedClaimNames());
+            var bugNote =
+                    violatedNames.isEmpty()
+                            ? ""
+                            : "the model has a bug, since an execution violates %s; "
+                                    .formatted(
+                                            TextFormat.joinWithAnd(violatedNames)
+                                                    .replace(
+                                                            InductionReport.TYPE_INVARIANT_NAME,
+                                                            "type correctness"));
+            return Sentence.bad("not inductive", ": " + bugNote + statisticsText);
         }
         var assumptionNote =
                 inductionReport.assumptions().isEmpty() ? "" : ", under the listed assumptions";
