@@ -12,6 +12,7 @@ import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
@@ -66,6 +67,21 @@ class InferenceTest {
             assertFalse(learned.contains(each.instance().bounds()));
             assertEquals(List.of(), each.violatedClaims());
         }
+    }
+
+    @Test
+    void lemmaRelatesCountersThatChangeInStep() {
+        var found =
+                assertInstanceOf(
+                        InferenceOutcome.Inductive.class,
+                        infer(instance(CountedStack.class), new Control(), "ZeroMeansEmpty"));
+        assertTrue(
+                found.lemmas().stream()
+                        .anyMatch(it ->
+                                it.comment().matches("Always host.count [=>]= host.items.size.")),
+                () ->
+                        Values.map(found.lemmas(), InferenceOutcome.InferredLemma::comment)
+                                .toString());
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
 
 import java.util.LinkedHashSet;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -69,15 +70,21 @@ record ExistentialPrinter(Existential existential) {
                 existential.conditions().stream()
                         .map(it -> it.atom().textFor(it.truthValue()).commentText())
                         .collect(Collectors.joining(" and "));
-        var witness = "some " + witnessName() + (conditions.isEmpty() ? "" : " with " + conditions);
-        return existential
-                .quorum()
-                .map(it -> it.textTemplate().commentText())
-                .map(quorum ->
-                        isAboutPackets()
-                                ? quorum + " of the hosts have sent " + witness
-                                : quorum + " of the hosts are " + witness)
-                .orElse("there is " + witness + (isAboutPackets() ? " in the network" : ""));
+        // A name like otherHost would suggest that the witness differs from the subject.
+        var letter = LemmaPrinter.occurrencesOf("x", conditions).find() ? witnessName() : "x";
+        var condition =
+                LemmaPrinter.occurrencesOf(witnessName(), conditions)
+                        .replaceAll(Matcher.quoteReplacement(letter));
+        var quorum = existential.quorum().map(it -> it.textTemplate().commentText());
+        if (quorum.isPresent() && !isAboutPackets()) {
+            return quorum.get()
+                    + (condition.isEmpty() ? " exist" : " " + letter + " satisfy " + condition);
+        }
+        return quorum.map(it -> it + " have each sent")
+                        .orElse(isAboutPackets() ? "the network contains" : "there is")
+                + " some "
+                + existential.witnessSort().noun()
+                + (condition.isEmpty() ? "" : " " + letter + " such that " + condition);
     }
 
     String namePart() {

@@ -1,44 +1,27 @@
 package dev.ironwright.invariants.induction.lemma;
 
-import com.google.common.base.CaseFormat;
-
 import dev.ironwright.protocols.Invariant;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import javax.lang.model.SourceVersion;
 
 /// Prints a lemma as a Java record with a descriptive name and a comment.
 public final class LemmaPrinter {
-    private static final int MAX_NAME_LENGTH = 60;
     private static final int MAX_LINE_LENGTH = 92;
     private static final Pattern COMMENT_LINE = Pattern.compile(".{1,86}( |$)|\\S+");
-    private static final Pattern TOKEN_PATTERN = Pattern.compile("(\\.?)([\\p{L}\\p{N}_=!<>+]+)");
-
-    /// A comparison that only says which hosts and packets are meant. Names omit it.
-    private static final String HOST_ID_COMPARISON_REGEX =
-            "\\w+\\.(id|source|destination) [=!]= \\w+\\.(id|source|destination)";
-
-    private static final String UNDEFINED_SUFFIX = " (or undefined)";
-    private static final Map<String, String> WORDS_BY_OPERATOR =
-            Map.of(
-                    "==", "Is", "!=", "IsNot", "<", "Below", ">=", "AtLeast", "+", "Plus", ">",
-                    "Above", "<=", "AtMost");
-    private static final Set<String> FILLER_WORDS = Set.of("a", "the", "size", "message");
+    static final String UNDEFINED_SUFFIX = " (or undefined)";
 
     private final Lemma lemma;
     private final List<ExistentialPrinter> conclusions;
@@ -87,7 +70,7 @@ public final class LemmaPrinter {
             return "No %s packet is in the network twice."
                     .formatted(singleCopyMessage.get().getSimpleName());
         }
-        var packetVariableNames = variableNames(VariableSort.Kind.PACKET);
+        var packetVariableNames = signature.variableNames(VariableSort.Kind.PACKET);
         if (literals.isEmpty() && conclusions.isEmpty()) {
             return packetVariableNames.size() == 1
                     ? "No %s is in the network.".formatted(packetVariableNames.getFirst())
@@ -100,10 +83,9 @@ public final class LemmaPrinter {
                         .map(it -> describeLiteral(it, true))
                         .collect(Collectors.joining(" "));
         packetVariableNames.stream()
-                .filter(name -> !List.of(literalText.split("\\W+")).contains(name))
+                .filter(name -> !occurrencesOf(name, literalText).find())
                 .forEach(name -> premises.add(name + " is in the network"));
-        literals.subList(0, literals.size() - (conclusions.isEmpty() ? 1 : 0))
-                .forEach(it -> premises.add(describeLiteral(it, true)));
+        premises.addAll(comparisonPremises());
         var conclusion =
                 conclusions.isEmpty()
                         ? describeLiteral(literals.getLast(), false)
@@ -145,10 +127,15 @@ public final class LemmaPrinter {
         return text + UNDEFINED_SUFFIX;
     }
 
-    private List<String> variableNames(VariableSort.Kind kind) {
-        return IntStream.range(0, signature.sorts().size())
-                .filter(i -> signature.sorts().get(i).kind() == kind)
-                .mapToObj(signature.variableNames()::get)
+    /// Finds a variable in a text, but not a field or a method of the same name.
+    static Matcher occurrencesOf(String variable, String text) {
+        return Pattern.compile("(?U)(?<![\\w.\"])" + Pattern.quote(variable) + "(?![\\w(])")
+                .matcher(text);
+    }
+
+    private List<String> comparisonPremises() {
+        return literals.subList(0, literals.size() - (conclusions.isEmpty() ? 1 : 0)).stream()
+                .map(it -> describeLiteral(it, true))
                 .toList();
     }
 
@@ -157,34 +144,8 @@ public final class LemmaPrinter {
         if (singleCopyMessage.isPresent()) {
             return "(one copy of " + singleCopyMessage.get().getSimpleName() + ")";
         }
-        var packetVariableNames =
-                variableNames(VariableSort.Kind.PACKET).stream()
-                        .map(LemmaPrinter::capitalized)
-                        .toList();
-        String name;
-        if (!conclusions.isEmpty()) {
-            name = existentialName();
-        } else if (literals.isEmpty()) {
-            name =
-                    packetVariableNames.size() == 1
-                            ? "No" + packetVariableNames.getFirst()
-                            : String.join("Excludes", packetVariableNames);
-        } else {
-            var conclusion = describeLiteral(literals.getLast(), false);
-            var mentionedNames = List.of(conclusion.split("\\W+"));
-            var premise =
-                    literals.subList(0, literals.size() - 1).stream()
-                            .map(it -> describeLiteral(it, true))
-                            .filter(it -> !it.matches(HOST_ID_COMPARISON_REGEX))
-                            .findFirst()
-                            .or(() ->
-                                    variableNames(VariableSort.Kind.PACKET).stream()
-                                            .filter(it -> !mentionedNames.contains(it))
-                                            .findFirst());
-            var fullName =
-                    toCamelCaseName(premise.map(it -> it + " implies ").orElse("") + conclusion);
-            name = fullName.length() <= MAX_NAME_LENGTH ? fullName : toCamelCaseName(conclusion);
-        }
+        var name =
+                literals.isEmpty() && conclusions.isEmpty() ? exclusionName() : implicationName();
         var baseName = SourceVersion.isName(name) ? name : "Lemma" + name;
         var uniqueName = baseName;
         for (int suffix = 2; !usedNames.add(uniqueName); suffix++) {
@@ -193,23 +154,36 @@ public final class LemmaPrinter {
         return uniqueName;
     }
 
-    private String existentialName() {
+    private String exclusionName() {
+        var packets =
+                signature.variableNames(VariableSort.Kind.PACKET).stream()
+                        .map(LemmaPrinter::capitalized)
+                        .toList();
+        return switch (packets.size()) {
+            case 1 -> "No" + packets.getFirst();
+            case 2 -> String.join("Excludes", packets);
+            default -> String.join("And", packets) + "NeverCoexist";
+        };
+    }
+
+    private String implicationName() {
+        var premises = new ArrayList<String>();
+        signature
+                .elementNames()
+                .forEach((i, name) -> {
+                    if (!signature.sorts().get(i).isKeyed()) {
+                        premises.add(name + " in " + collectionExpression(i).commentText());
+                    }
+                });
+        premises.addAll(comparisonPremises());
         var conclusion =
-                conclusions.stream()
-                        .map(ExistentialPrinter::namePart)
-                        .distinct()
-                        .collect(Collectors.joining("Or"));
-        if (!needsSubject()) {
-            return conclusion;
-        }
-        var subject =
-                signature.elementNames().isEmpty()
-                        ? signature.variableNames().getFirst()
-                        : collectionExpression(0).commentText();
-        return toCamelCaseName(
-                        literals.isEmpty() ? subject : describeLiteral(literals.getFirst(), true))
-                + "Implies"
-                + conclusion;
+                conclusions.isEmpty()
+                        ? describeLiteral(literals.getLast(), false)
+                        : conclusions.stream()
+                                .map(ExistentialPrinter::namePart)
+                                .distinct()
+                                .collect(Collectors.joining("Or"));
+        return new LemmaNamer(signature, premises, conclusion).name();
     }
 
     /// Returns false if the lemma only says that something exists, whatever its first component is.
@@ -220,48 +194,6 @@ public final class LemmaPrinter {
                 || lemma.tests()
                         .anyMatch(it ->
                                 (it.quantifiedVariableMask() & 1 << Existential.SUBJECT) != 0);
-    }
-
-    /// Converts the English text of a lemma to a CamelCase class name. Variables that stand
-    /// for a host, or for the shared or ghost state, appear only once in the name.
-    private String toCamelCaseName(String sentence) {
-        var stateVariableNames = new HashSet<>(variableNames(VariableSort.Kind.HOST));
-        stateVariableNames.addAll(variableNames(VariableSort.Kind.VARIABLES));
-        var mentionedNames = new HashSet<String>();
-        var strippedSentence =
-                sentence.replace(UNDEFINED_SUFFIX, "")
-                        .replace(" - ", " minus ")
-                        .replace(".message", "");
-        for (var entry : signature.elementNames().entrySet()) {
-            if (signature.sorts().get(entry.getKey()).isKeyed()) {
-                var key = entry.getValue();
-                strippedSentence =
-                        strippedSentence.replaceAll(
-                                "(\\w+)\\[" + Pattern.quote(key) + "]",
-                                key.matches("(other|third)[A-Z].*") ? "other $1" : "$1");
-            }
-        }
-        var name = new StringBuilder();
-        for (var token : TOKEN_PATTERN.matcher(strippedSentence).results().toList()) {
-            var word = token.group(2);
-            boolean isVariable = token.group(1).isEmpty();
-            if (word.matches("(other|third)[A-Z].*") && strippedSentence.contains(word + ".")) {
-                name.append(capitalized(word.substring(0, "other".length())));
-            } else if (isVariable && stateVariableNames.contains(word)) {
-                name.append(mentionedNames.add(word) ? capitalized(word) : "");
-            } else if (!FILLER_WORDS.contains(word)
-                    || word.equals("size") && !strippedSentence.contains("majority")) {
-                boolean isConstant = word.equals(word.toUpperCase(Locale.ROOT));
-                name.append(
-                        WORDS_BY_OPERATOR.getOrDefault(
-                                word,
-                                isConstant
-                                        ? CaseFormat.UPPER_UNDERSCORE.to(
-                                                CaseFormat.UPPER_CAMEL, word)
-                                        : capitalized(word)));
-            }
-        }
-        return name.toString().replace("Bounds", "").replaceAll("[^\\p{L}\\p{N}]", "");
     }
 
     private Set<String> componentDeclarations(JavaSourceFormatter formatter) {

@@ -138,6 +138,13 @@ final class LemmaSignature {
         return variableNames;
     }
 
+    List<String> variableNames(VariableSort.Kind kind) {
+        return IntStream.range(0, sorts.size())
+                .filter(i -> sorts.get(i).kind() == kind)
+                .mapToObj(variableNames::get)
+                .toList();
+    }
+
     VariableBinding binding() {
         return binding;
     }

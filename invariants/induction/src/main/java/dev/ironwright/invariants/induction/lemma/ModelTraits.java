@@ -144,8 +144,10 @@ final class ModelTraits {
                         || limit.usage() != Term.Usage.INDEX && limit.fits(numberKinds.count()));
     }
 
+    /// Bounds and host indices count no events, even if the model adds to them.
     private static boolean isCounter(Term term) {
         return term.usage() != Term.Usage.INDEX
+                && term.quantifiedVariableMask() != 0
                 && (term.kind().isCounter() || term.text().javaCode().endsWith(".size()"));
     }
 

@@ -37,6 +37,8 @@ record Quorum(
         ToIntFunction<Instance> roleSize =
                 instance -> ModelTraits.roleSize(instance, roles.getFirst());
         ToIntFunction<Instance> majority = instance -> roleSize.applyAsInt(instance) / 2 + 1;
+        var role = traits.roleSort(roles.getFirst());
+        var ofRole = " of the " + role.noun() + "s";
         var quorums = new ArrayList<Quorum>();
         for (var term : boundTerms) {
             ToIntFunction<Instance> value =
@@ -50,17 +52,17 @@ record Quorum(
                 quorums.add(
                         of(
                                 "2 * {n} > {0}",
-                                "a majority", term, it -> value.applyAsInt(it) / 2 + 1));
+                                "a majority" + ofRole, term, it -> value.applyAsInt(it) / 2 + 1));
             } else if (term.kind().isSameAs(traits.numberKinds().count())) {
-                quorums.addFirst(of("{n} >= {0}", "at least {0}", term, value));
+                quorums.addFirst(of("{n} >= {0}", "at least {0}" + ofRole, term, value));
             }
         }
         if (quorums.stream().noneMatch(it -> traits.alwaysAgree(it.size, majority))) {
-            var role = traits.roleSort(roles.getFirst());
             quorums.add(
                     new Quorum(
                             new Term.ExpressionText(
-                                    "2 * {n} > " + role.pluralName() + ".size()", "a majority"),
+                                    "2 * {n} > " + role.pluralName() + ".size()",
+                                    "a majority" + ofRole),
                             majority,
                             Optional.of(role)));
         }

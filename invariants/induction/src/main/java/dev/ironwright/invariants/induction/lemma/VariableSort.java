@@ -157,6 +157,13 @@ record VariableSort(
         return variableName() + (type.getSimpleName().endsWith(suffix) ? "" : suffix) + "s";
     }
 
+    /// Returns the English noun for a host or packet of this sort, such as "Vote packet".
+    String noun() {
+        var name = type.getSimpleName();
+        var kindName = kind == Kind.HOST ? "host" : "packet";
+        return name.equalsIgnoreCase(kindName) ? kindName : name + " " + kindName;
+    }
+
     static String toVariableName(String typeName) {
         var name = Character.toLowerCase(typeName.charAt(0)) + typeName.substring(1);
         return SourceVersion.isName(name) && !name.equals("bounds")
