@@ -125,6 +125,8 @@ class ClusterCommandsTest {
             assertRejected("needs all other servers", cluster, "replace", "1");
             assertRejected("may lack acknowledged writes", cluster, "replace", "1", "2");
             cluster.loseDisk(0);
+            assertRejected("Start a majority", cluster, "backup", backup + "2");
+            assertRejected("was not sent", cluster, "request", service.get("b"), "--timeout=50ms");
             assertRejected("needs --token", cluster, "restore", backup, "1");
             cluster.run("restore", backup, "1", "--token=a");
             cluster.run("restore", backup, "2", "--token=a");

@@ -67,6 +67,7 @@ public final class Client implements AutoCloseable {
     private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
     private long queuedBytes;
     private volatile boolean isClosed;
+    private volatile boolean hasSentRequest;
 
     private Client(
             HostCode hostCode,
@@ -210,6 +211,12 @@ public final class Client implements AutoCloseable {
         return sessionPool.connections().problems();
     }
 
+    /// Returns whether any request may have reached a server. The client must be closed.
+    boolean hasSentRequest() {
+        assert isClosed;
+        return hasSentRequest;
+    }
+
     private String describeProblems() {
         var text = new StringBuilder();
         problems()
@@ -275,6 +282,7 @@ public final class Client implements AutoCloseable {
                 var next = queuedRequests.remove();
                 queuedBytes -= next.request().length;
                 sessionPool.connections().window().onMessage(next.request().length);
+                hasSentRequest = true;
                 sessionPool.startRequest(next);
             }
         }

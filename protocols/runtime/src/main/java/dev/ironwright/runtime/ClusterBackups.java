@@ -34,8 +34,7 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
             throw new IllegalArgumentException(file + " already exists. Choose another name.");
         }
         var absentServers = adminClient.errorsByUnreachableServer.keySet();
-        if (adminClient.statusByServer.isEmpty()
-                || !absentServers.stream().allMatch(this::isReplicated)) {
+        if (!absentServers.stream().allMatch(this::isReplicated)) {
             throw new IOException(
                     "the backup would be incomplete. Start these servers: "
                             + String.join("; ", adminClient.errorsByUnreachableServer.values()));

@@ -185,8 +185,17 @@ public final class ClusterCommands {
 
     private String sendRequest(String requestText)
             throws IOException, InterruptedException, TimeoutException {
-        try (var client = Client.connect(hostCode, configuration)) {
+        var client = Client.connect(hostCode, configuration);
+        try (client) {
             return new String(client.ask(requestText.getBytes(UTF_8), timeout), UTF_8);
+        } catch (TimeoutException e) {
+            if (client.hasSentRequest()) {
+                throw e;
+            }
+            throw new IOException(
+                    e.getMessage()
+                            + ". The request was not sent; check that the servers are running.",
+                    e);
         }
     }
 

@@ -178,10 +178,12 @@ public final class Endpoint implements AutoCloseable {
         return bindFuture.channel();
     }
 
-    /// Returns the operating system's error message, without the prefix that epoll adds.
+    /// Returns the operating system's error message, without the prefix and the address that Netty
+    /// adds.
     static String failureMessage(Throwable failure) {
         return String.valueOf(failure.getMessage())
-                .replaceFirst("^.* failed with error\\(-?\\d+\\): ", "");
+                .replaceFirst("^.* failed with error\\(-?\\d+\\): ", "")
+                .replaceFirst(": \\S*/\\S+:\\d+$", "");
     }
 
     /// Starts connecting to the address.
