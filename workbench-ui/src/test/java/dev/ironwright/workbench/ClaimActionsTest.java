@@ -1,11 +1,15 @@
 package dev.ironwright.workbench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.SymmetryUse;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.workbench.claims.ClaimFinding;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimVerdict;
+import dev.ironwright.workbench.claims.SearchEvidence;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.services.BackendServices;
@@ -66,6 +70,29 @@ class ClaimActionsTest {
                 "./ironwright check lock --property MutualExclusion --deadlock off",
                 evidence.subject().commandLine());
         assertEquals(ClaimVerdict.NOT_CHECKED, outcome("PastIsPast"));
+    }
+
+    @Test
+    void claimThatHoldsUnderASampledSymmetrySaysSo() {
+        open("lock");
+        window.claimActions().checkAllClaims();
+        var finding = row("MutualExclusion").finding();
+        assertFalse(finding.explanation().contains("sampled"));
+        var evidence = finding.evidence().orElseThrow();
+        var result = evidence.livenessReport();
+        var sampledEvidence =
+                new SearchEvidence(
+                        evidence.subject(),
+                        result.withReport(result.report().withSymmetry(SymmetryUse.ofSample(""))),
+                        evidence.searchDuration());
+        assertTrue(
+                ClaimFinding.of("MutualExclusion", sampledEvidence)
+                        .explanation()
+                        .contains("sampled"));
+        assertFalse(
+                ClaimFinding.of("LastHostHolds", sampledEvidence)
+                        .explanation()
+                        .contains("sampled"));
     }
 
     @Test

@@ -48,9 +48,21 @@ public record ClaimFinding(
         if (!evidence.includesClaim(claimName)) {
             return NOT_APPLICABLE;
         }
-        return evidence.livenessResult(claimName)
-                .map(result -> ofLivenessClaim(result, evidence))
-                .orElseGet(() -> ofSafetyClaim(claimName, evidence));
+        var finding =
+                evidence.livenessResult(claimName)
+                        .map(result -> ofLivenessClaim(result, evidence))
+                        .orElseGet(() -> ofSafetyClaim(claimName, evidence));
+        return switch (finding.verdict) {
+            case HOLDS, VACUOUS, NOT_REACHED ->
+                    finding.withNote(
+                            new VerdictSentence(evidence.livenessReport().report())
+                                    .sampledSymmetryNote());
+            case REACHED, VIOLATED, BROKEN_CHAIN, UNKNOWN, NOT_CHECKED -> finding;
+        };
+    }
+
+    private ClaimFinding withNote(String note) {
+        return new ClaimFinding(verdict, explanation + note, evaluationCount, evidence);
     }
 
     /// Returns true if the claim is undecided for a reason other than a search limit, so that

@@ -202,7 +202,8 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                 + ModelDescriptions.constraintsPhrase(constraintNames);
     }
 
-    private String sampledSymmetryNote() {
+    /// Returns a sentence, after a space, if the verdict relies on a sampled symmetry.
+    public String sampledSymmetryNote() {
         return report.symmetry().sampled()
                 ? " This relies on the declared symmetry, which was only sampled; use --symmetry"
                         + " off to verify the result fully."
