@@ -12,7 +12,7 @@ import java.lang.annotation.Target;
 public @interface Running {
     String value();
 
-    /// For a parameter that was added later: the value with which older journals are replayed.
-    /// Defaults to [#value].
+    /// For a parameter that was added later: the value with which older journals, step logs and
+    /// traces are replayed. For journals, it defaults to [#value].
     String before() default "";
 }

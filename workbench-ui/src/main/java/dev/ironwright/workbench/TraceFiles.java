@@ -280,10 +280,7 @@ public final class TraceFiles {
                                                 + " does not name its model. Open a trace"
                                                 + " saved by Ironwright."));
         var loadedModel = modelOpener.open(modelNameOrPath, storedTrace.classPath());
-        var instance =
-                loadedModel
-                        .model()
-                        .within(storedTrace.boundSettings(), storedTrace.recordedNetwork());
+        var instance = storedTrace.instantiate(loadedModel.model());
         if (!(new ItfReplay(instance).replay(storedTrace.trace())
                 instanceof ItfReplay.ReplayResult.Accepted(var trace))) {
             throw new IllegalArgumentException(

@@ -90,10 +90,7 @@ record SavedTrace(String modelName, JsonObject trace) {
     private boolean canReplay(String modelArgument, List<Path> libraries) {
         var file = ItfFile.read(ItfFile.formatTrace(trace));
         try {
-            var instance =
-                    Loader.load(modelArgument, libraries)
-                            .model()
-                            .within(file.boundSettings(), file.recordedNetwork());
+            var instance = file.instantiate(Loader.load(modelArgument, libraries).model());
             return new ItfReplay(instance).replay(file.trace())
                     instanceof ItfReplay.ReplayResult.Accepted;
         } catch (LoadException | MistakeException | IllegalArgumentException _) {

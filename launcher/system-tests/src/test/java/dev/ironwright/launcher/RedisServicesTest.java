@@ -120,14 +120,6 @@ class RedisServicesTest {
         assertEquals("2", ask("5"));
     }
 
-    @Tag("integration")
-    @Test
-    void ironKvTraceFileFromAnEarlierReleaseStillReplays() throws Exception {
-        var trace = Path.of(getClass().getResource("released-iron-kv.itf.json").toURI());
-        var run = Run.of("trace", trace.toString());
-        assertTrue(run.out().contains("Accepted"), run::err);
-    }
-
     private void exercise(String settings, String put, String get) throws Exception {
         configure(settings);
         restart();

@@ -343,8 +343,8 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         return settings;
     }
 
-    /// Completes a server's recorded settings with the [Running#before] values of parameters
-    /// that were added later. Empty settings were not recorded by a server, and stay empty.
+    /// Completes the settings that a server or a trace recorded with the [Running#before] values
+    /// of parameters that were added later. Empty settings were not recorded, and stay empty.
     public Map<String, String> withAddedParameters(Map<String, String> recordedSettings) {
         var settings = new LinkedHashMap<>(recordedSettings);
         for (var component : Records.components(parameters().orElse(record))) {

@@ -21,6 +21,7 @@ import dev.ironwright.invariants.report.text.ControlCharacters;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Model;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,12 @@ public record ItfFile(
         List<Path> classPath,
         List<TraceNote> notes,
         ListMultimap<Integer, String> interventionDirectives) {
+
+    /// Instantiates a model with the recorded bounds and network. A parameter that the model gained
+    /// later has the value that restores the earlier behavior.
+    public Instance instantiate(Model model) {
+        return model.within(model.bounds().withAddedParameters(boundSettings), recordedNetwork());
+    }
 
     /// Reads a trace.
     ///

@@ -34,8 +34,7 @@ public record PortableTrace(String verdictLabel, String title, String detail, St
 
     /// Instantiates a model with the bounds and network of this trace.
     public Instance instantiate(Model model) {
-        var storedTrace = ItfFile.read(itfJson);
-        return model.within(storedTrace.boundSettings(), storedTrace.recordedNetwork());
+        return ItfFile.read(itfJson).instantiate(model);
     }
 
     /// Returns the trace, or empty if the instance does not allow its steps.

@@ -119,8 +119,10 @@ public record ModelChoice(
     public LoadedModel load(Loaded compiledModel) {
         var mergedSettings = new LinkedHashMap<String, String>();
         compiledModel.variant().ifPresent(variant -> mergedSettings.putAll(variant.settings()));
-        for (var bound : compiledModel.model().bounds().bounds()) {
-            var fallbackValue = fallbackSettings.get(bound.name());
+        var boundsType = compiledModel.model().bounds();
+        var recordedSettings = boundsType.withAddedParameters(fallbackSettings);
+        for (var bound : boundsType.bounds()) {
+            var fallbackValue = recordedSettings.get(bound.name());
             if (fallbackValue != null) {
                 mergedSettings.put(bound.name(), fallbackValue);
             }
