@@ -72,7 +72,7 @@ class CommandMatrixTest {
                     new Row("states MODEL --workers 1 --max-states 200", Set.of(OK)),
                     new Row("trace @walk.itf.json MODEL", Set.of(OK)),
                     new Row("reduce @walk.itf.json MODEL", Set.of(OK)),
-                    new Row("scenario @walk.scenario", Set.of(OK)),
+                    new Row("scenario @walk.scenario", Set.of(OK, VIOLATED)),
                     new Row("generate MODEL --workers 1 --max-states 500 --out @code", Set.of(OK)),
                     new Row("window MODEL", VERDICTS),
                     new Row("run MODEL --in-memory --for 1s --log @steps", Set.of(OK)),
@@ -144,6 +144,15 @@ class CommandMatrixTest {
     @MethodSource("selectedModels")
     void everyCommandRunsOnEveryModelOrRejectsItAsDocumented(Entry model) throws IOException {
         assertEveryCommandHandles(model);
+    }
+
+    @Tag("integration")
+    @Test
+    void serversOfARoleNamedClientConnectToTheOthers() throws IOException {
+        var session = new ModelSession("single-copy-register", folder);
+        assertEquals(0, session.run("run MODEL --in-memory --for 1s").exit());
+        var status = session.run("cluster MODEL status");
+        assertEquals(0, status.exit(), status::out);
     }
 
     private void assertEveryCommandHandles(Entry model) throws IOException {

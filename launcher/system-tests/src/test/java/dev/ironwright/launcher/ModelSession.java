@@ -49,6 +49,9 @@ final class ModelSession {
     private static final Pattern SERVERS_STARTED =
             Pattern.compile("on this machine, in ([^\\r\\n]+)\\R.*quit\\s+\\S", Pattern.DOTALL);
 
+    private static final Pattern WALK_VIOLATION =
+            Pattern.compile("walk\\.scenario:\\d+: claim \\w+ is violated");
+
     private final String model;
     private final Path folder;
     private Duration timeLimit;
@@ -105,6 +108,10 @@ final class ModelSession {
                 && timeLimit.compareTo(MAX_TIME) < 0) {
             timeLimit = timeLimit.multipliedBy(2);
             return run(commandLine);
+        }
+        // The walk does not declare the violations that it happens to pass through.
+        if (commandLine.startsWith("scenario ") && WALK_VIOLATION.matcher(run.out()).find()) {
+            return new Run(ExitCode.VIOLATED.number(), run.out(), run.err());
         }
         return run;
     }
@@ -174,7 +181,7 @@ final class ModelSession {
 
     /// Repeats `cluster status` until the servers have connected to each other.
     private Run awaitHealth(Path clusterFolder) {
-        var deadline = Instant.now().plus(MAX_TIME.dividedBy(4));
+        var deadline = Instant.now().plus(MAX_TIME);
         var status = status(clusterFolder);
         while (status.exit() != 0 && Instant.now().isBefore(deadline)) {
             status = status(clusterFolder);

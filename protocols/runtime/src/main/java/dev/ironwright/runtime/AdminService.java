@@ -81,7 +81,7 @@ final class AdminService {
         this.hostLoop = hostLoop;
         this.status = status;
         this.log = log;
-        events = new ServerEventLogger(log, counters);
+        events = new ServerEventLogger(log, counters, configuration.servers());
     }
 
     long runHostUnlessPaused(long nowMillis) {

@@ -234,8 +234,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
         }
     }
 
-    private static boolean isClient(HostName host) {
-        return host.role().equals(ConnectionRegistry.CLIENT_ROLE);
+    private boolean isClient(HostName host) {
+        return ConnectionRegistry.isClient(host, servers);
     }
 
     @Override
@@ -298,7 +298,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
                 connection.send(0, greeting.encode());
                 connection.flush();
             }
-            if (peerGreeting.sender().role().equals(ConnectionRegistry.CLIENT_ROLE)) {
+            if (isClient(peerGreeting.sender())) {
                 if (registry.clientConnectionCount() > MAX_INLINE_CLIENTS) {
                     endpoint.offloadSocketIo(connection);
                 }
@@ -337,8 +337,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         private HostName senderOf(Connection connection, int clientNumber)
                 throws PeerRejectedException {
             var peerGreeting = connection.peerGreeting();
-            if (peerGreeting == null
-                    || !peerGreeting.sender().role().equals(ConnectionRegistry.CLIENT_ROLE)) {
+            if (peerGreeting == null || !isClient(peerGreeting.sender())) {
                 return peerGreeting == null ? localServer : peerGreeting.sender();
             }
             if (!ConnectionRegistry.ownsClientId(peerGreeting, clientNumber)) {

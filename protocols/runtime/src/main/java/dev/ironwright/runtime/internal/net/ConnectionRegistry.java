@@ -27,12 +27,18 @@ public final class ConnectionRegistry {
         this.serverNames = serverNames;
     }
 
+    /// Returns whether a name belongs to an external client. A model may also run hosts of a role
+    /// named `Client` as servers.
+    public static boolean isClient(HostName host, List<HostName> serverNames) {
+        return host.role().equals(CLIENT_ROLE) && !serverNames.contains(host);
+    }
+
     /// Registers a connection under the name in its greeting.
     ///
     /// @throws PeerRejectedException if the name is unknown, uncertified or in use
     public void register(Connection connection, Greeting greeting) throws PeerRejectedException {
         var host = greeting.sender();
-        if (host.role().equals(CLIENT_ROLE)) {
+        if (isClient(host, serverNames)) {
             registerClient(connection, greeting);
             return;
         }
@@ -90,7 +96,7 @@ public final class ConnectionRegistry {
 
     /// Returns the connection to a host, or null if there is none.
     public @Nullable Connection findConnection(HostName host) {
-        if (!host.role().equals(CLIENT_ROLE)) {
+        if (!isClient(host, serverNames)) {
             return serverConnections.get(host);
         }
         var nearestClientEntry = clientConnections.floorEntry(host.index());

@@ -29,10 +29,12 @@ public final class ServerEventLogger {
 
     private final Consumer<String> log;
     private final Counters counters;
+    private final List<HostName> servers;
     private boolean isLeader;
     private List<HostName> members = List.of();
 
-    public ServerEventLogger(Consumer<String> log, Counters counters) {
+    public ServerEventLogger(Consumer<String> log, Counters counters, List<HostName> servers) {
+        this.servers = servers;
         this.log = log;
         this.counters = counters;
     }
@@ -53,11 +55,7 @@ public final class ServerEventLogger {
     public void onConnectionClosed(Connection connection, CloseReason reason, String detail) {
         var peerGreeting = connection.peerGreeting();
         var peerSuffix =
-                peerGreeting == null
-                                || peerGreeting
-                                        .sender()
-                                        .role()
-                                        .equals(ConnectionRegistry.CLIENT_ROLE)
+                peerGreeting == null || ConnectionRegistry.isClient(peerGreeting.sender(), servers)
                         ? ""
                         : " with " + peerGreeting.sender();
         if (REJECTION_REASONS.contains(reason)) {
