@@ -228,4 +228,11 @@ class GenerateTest {
         assertTrue(run.out().contains("the transfer is stale"), run.out());
         assertEquals(buggySource, Files.readString(host));
     }
+
+    @Tag("integration")
+    @Test
+    void warnsThatServersDoNotEnforceInitialConditions() {
+        var run = Run.of("generate", "alternating-bit", "--out", folder.resolve("code").toString());
+        assertTrue(run.out().contains("initial states that each server chooses alone"), run::out);
+    }
 }

@@ -100,6 +100,11 @@ final class ServerDefaults {
                     "network %s (checked: %s)"
                             .formatted(network.label(), instance.setup().network().label()));
         }
+        if (instance.setup().excluding(List.of()).isPresent()) {
+            lines.add(
+                    "initial states that each server chooses alone (checked: those that `where`"
+                            + " allows)");
+        }
         return lines;
     }
 
