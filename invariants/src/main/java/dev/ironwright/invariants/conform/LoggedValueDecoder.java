@@ -1,10 +1,7 @@
 package dev.ironwright.invariants.conform;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Table;
 import com.google.common.reflect.TypeToken;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -26,16 +23,12 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -76,13 +69,33 @@ final class LoggedValueDecoder {
             if (asArray(json, "an Optional").size() > 1) {
                 throw shapeError(json, "an Optional", "at most one element");
             }
-            return decodeElements(json, type, Optional.class).findFirst();
+            return decodeElements(json, argument(type, Optional.class, 0)).findFirst();
         }
         if (Map.class.isAssignableFrom(rawType)) {
-            return decodeMap(asArray(json, "a map"), type);
+            var valueType = argument(type, Map.class, 1);
+            return DeclaredContainers.map(
+                    decodeMap(json, argument(type, Map.class, 0), it -> decode(it, valueType)),
+                    rawType);
+        }
+        if (Multimap.class.isAssignableFrom(rawType)) {
+            return DeclaredContainers.multimap(
+                    decodeMap(
+                            json,
+                            argument(type, Multimap.class, 0),
+                            it -> decodeElements(it, argument(type, Multimap.class, 1)).toList()),
+                    rawType);
+        }
+        if (Table.class.isAssignableFrom(rawType)) {
+            Function<JsonElement, Object> cell = it -> decode(it, argument(type, Table.class, 2));
+            return DeclaredContainers.table(
+                    decodeMap(
+                            json,
+                            argument(type, Table.class, 0),
+                            row -> decodeMap(row, argument(type, Table.class, 1), cell)));
         }
         if (Collection.class.isAssignableFrom(rawType)) {
-            return toCollection(decodeElements(json, type, Iterable.class).toList(), rawType);
+            return DeclaredContainers.collection(
+                    decodeElements(json, argument(type, Iterable.class, 0)).toList(), rawType);
         }
         return json.isJsonObject() ? decodeRecord(json, type) : decodeScalar(json, rawType);
     }
@@ -227,49 +240,27 @@ final class LoggedValueDecoder {
                                         .formatted(type.getSimpleName(), name)));
     }
 
-    private Stream<Object> decodeElements(
-            JsonElement json, TypeToken<?> type, Class<?> containerType) {
-        var elementType = type.resolveType(containerType.getTypeParameters()[0]);
+    private static TypeToken<?> argument(TypeToken<?> type, Class<?> containerType, int index) {
+        return type.resolveType(containerType.getTypeParameters()[index]);
+    }
+
+    private Stream<Object> decodeElements(JsonElement json, TypeToken<?> elementType) {
         return StreamSupport.stream(asArray(json, "a collection").spliterator(), false)
                 .map(elementJson -> decode(elementJson, elementType));
     }
 
-    private static Object toCollection(List<Object> elements, Class<?> type) {
-        if (type == ImmutableList.class) {
-            return ImmutableList.copyOf(elements);
-        }
-        if (type == ImmutableSortedSet.class) {
-            return ImmutableSortedSet.copyOfSorted(new TreeSet<>(elements));
-        }
-        if (SortedSet.class.isAssignableFrom(type)) {
-            return new TreeSet<>(elements);
-        }
-        if (type == ImmutableSet.class) {
-            return ImmutableSet.copyOf(elements);
-        }
-        return Set.class.isAssignableFrom(type) ? new LinkedHashSet<>(elements) : elements;
-    }
-
-    private Object decodeMap(JsonArray keyValuePairs, TypeToken<?> type) {
-        var keyType = type.resolveType(Map.class.getTypeParameters()[0]);
-        var valueType = type.resolveType(Map.class.getTypeParameters()[1]);
-        var map = new LinkedHashMap<Object, Object>();
-        for (var pairJson : keyValuePairs) {
+    private <V> Map<Object, V> decodeMap(
+            JsonElement json, TypeToken<?> keyType, Function<JsonElement, V> valueDecoder) {
+        var map = new LinkedHashMap<Object, V>();
+        for (var pairJson : asArray(json, "a map")) {
             var pair = asArray(pairJson, "a map entry");
             if (pair.size() != 2
-                    || map.put(decode(pair.get(0), keyType), decode(pair.get(1), valueType))
+                    || map.put(decode(pair.get(0), keyType), valueDecoder.apply(pair.get(1)))
                             != null) {
                 throw shapeError(pair, "a map entry", "one [key, value] pair for each key");
             }
         }
-        var rawType = type.getRawType();
-        if (rawType == ImmutableSortedMap.class) {
-            return ImmutableSortedMap.copyOfSorted(new TreeMap<>(map));
-        }
-        if (SortedMap.class.isAssignableFrom(rawType)) {
-            return new TreeMap<>(map);
-        }
-        return rawType == ImmutableMap.class ? ImmutableMap.copyOf(map) : map;
+        return map;
     }
 
     private Object decodeRecord(JsonElement json, TypeToken<?> declaredType) {

@@ -11,6 +11,7 @@ import dev.ironwright.runtime.StepListener;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 /// | host | its name |
 /// | list, set | an array |
 /// | map | an array of pairs |
+/// | Guava's multimap, table | a map of arrays, a map of maps |
 /// | `Optional` | an array of one or none |
 /// | enum constant | its name |
 public final class StepLogJson {
@@ -41,18 +43,46 @@ public final class StepLogJson {
                 }
             };
 
+    /// The methods that view Guava's containers as maps. The runtime does not depend on Guava.
+    private static final ClassValue<Optional<Method>> MAP_VIEW_BY_CLASS =
+            new ClassValue<>() {
+                @Override
+                protected Optional<Method> computeValue(Class<?> type) {
+                    return guavaMethod(type, "Multimap", "asMap")
+                            .or(() -> guavaMethod(type, "Table", "rowMap"));
+                }
+            };
+
     private StepLogJson() {}
+
+    private static Optional<Method> guavaMethod(Class<?> type, String interfaceName, String name) {
+        try {
+            var container =
+                    Class.forName(
+                            "com.google.common.collect." + interfaceName,
+                            false,
+                            type.getClassLoader());
+            return container.isAssignableFrom(type)
+                    ? Optional.of(container.getMethod(name))
+                    : Optional.empty();
+        } catch (ReflectiveOperationException _) {
+            return Optional.empty();
+        }
+    }
 
     public static RecordComponent[] recordComponents(Object record) {
         return COMPONENTS_BY_CLASS.get(record.getClass());
     }
 
     public static @Nullable Object componentValue(RecordComponent component, Object record) {
+        return read(component.getAccessor(), record);
+    }
+
+    private static @Nullable Object read(Method accessor, Object owner) {
         try {
-            return component.getAccessor().invoke(record);
+            return accessor.invoke(owner);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(
-                    "cannot read the record component " + component.getName(), e);
+            throw new IllegalStateException("cannot call " + accessor, e);
         }
     }
 
@@ -63,7 +93,8 @@ public final class StepLogJson {
                 || value instanceof Enum<?>
                 || value instanceof Collection<?>
                 || value instanceof Map<?, ?>
-                || value.getClass().getName().startsWith("java.");
+                || value.getClass().getName().startsWith("java.")
+                || MAP_VIEW_BY_CLASS.get(value.getClass()).isPresent();
     }
 
     public static JsonElement toJson(@Nullable Object value) {
@@ -90,7 +121,11 @@ public final class StepLogJson {
                 yield packetJson;
             }
             case Record record when !isHostId(record) -> recordToJson(record);
-            default -> new JsonPrimitive(value.toString());
+            default ->
+                    MAP_VIEW_BY_CLASS
+                            .get(value.getClass())
+                            .map(view -> toJson(read(view, value)))
+                            .orElseGet(() -> new JsonPrimitive(value.toString()));
         };
     }
 
