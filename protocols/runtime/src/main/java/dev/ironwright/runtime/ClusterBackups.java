@@ -39,6 +39,13 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                     "the backup would be incomplete. Start these servers: "
                             + String.join("; ", adminClient.errorsByUnreachableServer.values()));
         }
+        if (adminClient.statusByServer.isEmpty()) {
+            throw new IOException(
+                    "no server is reachable (%s). Start a majority of the members."
+                            .formatted(
+                                    String.join(
+                                            "; ", adminClient.errorsByUnreachableServer.values())));
+        }
         var images =
                 withRebuiltImages(
                         adminClient.captureServerImages(Map.of()), newIncarnations(absentServers));

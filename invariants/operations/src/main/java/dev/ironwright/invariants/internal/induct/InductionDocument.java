@@ -290,7 +290,11 @@ public record InductionDocument(InductionReport inductionReport) {
         if (PacketOrder.isIgnoredIn(instance)) {
             out.addText(PacketOrder.advice(instance));
         } else if (counterexample.suggestedLemma().isEmpty()) {
-            out.addText(counterexample.adviceWithoutLemma());
+            out.addText(
+                    inductionReport.violatedClaimNames().isEmpty()
+                            ? counterexample.adviceWithoutLemma()
+                            : "Fix the bug that the verdict names first; it may also cause this"
+                                  + " failure.");
         }
         if (!counterexample.suggestedLemma().isEmpty()) {
             out.addText("Suggested invariant, which holds in all explored states:");
