@@ -380,7 +380,12 @@ public final class LogReplayer {
             return;
         }
         deepestFailureLineCount = execution.lineCount();
-        var match = blocked.getFirst();
+        // A line that only waits for a packet is the least likely to be wrong.
+        var match =
+                blocked.stream()
+                        .filter(it -> !mayPostpone(it) || it.rejectedStep().isPresent())
+                        .findFirst()
+                        .orElse(blocked.getFirst());
         var line = match.log.pendingLine();
         var reasons = new ArrayList<String>();
         for (var other : blocked) {

@@ -252,12 +252,17 @@ final class LoggedValueDecoder {
     private <V> Map<Object, V> decodeMap(
             JsonElement json, TypeToken<?> keyType, Function<JsonElement, V> valueDecoder) {
         var map = new LinkedHashMap<Object, V>();
-        for (var pairJson : asArray(json, "a map")) {
+        if (!json.isJsonArray()) {
+            throw shapeError(json, "a map", "an array of [key, value] pairs");
+        }
+        for (var pairJson : json.getAsJsonArray()) {
             var pair = asArray(pairJson, "a map entry");
-            if (pair.size() != 2
-                    || map.put(decode(pair.get(0), keyType), valueDecoder.apply(pair.get(1)))
-                            != null) {
-                throw shapeError(pair, "a map entry", "one [key, value] pair for each key");
+            if (pair.size() != 2) {
+                throw shapeError(pair, "a map entry", "a [key, value] pair");
+            }
+            if (map.put(decode(pair.get(0), keyType), valueDecoder.apply(pair.get(1))) != null) {
+                throw shapeError(
+                        pair.get(0), "a repeated key", "one [key, value] pair for each key");
             }
         }
         return map;

@@ -105,6 +105,33 @@ class HandwrittenLogsTest {
     }
 
     @Test
+    void blamesTheWrongLineAndNotOneThatWaitsForIt() throws IOException {
+        log(2, "'action':'Give','parameters':['host1',1]");
+        log(1, "'action':'Take','state':{'balance':50}");
+        log(1, "'action':'Give','parameters':['host0',1]");
+        log(0, "'action':'Take'");
+        log(0, "'action':'Give','parameters':['host1',1]");
+        var verdict =
+                Run.of(
+                                "conform",
+                                folder.toString(),
+                                folder.resolve("Bank.java").toString(),
+                                "--format",
+                                "json")
+                        .json();
+        assertTrue(
+                verdict.get("place").getAsString().endsWith("host1.steps.jsonl:2"),
+                verdict::toString);
+    }
+
+    @Test
+    void asksForTheSourceOfAModelThatIsNotBuiltIn() {
+        var run = Run.of("conform", folder.toString());
+        assertEquals(151, run.exit());
+        assertTrue(run.unwrappedErr().contains("conform DIR MODEL.java"), run::err);
+    }
+
+    @Test
     void rejectsOnlyNearMissesOfAbsentKeys() throws IOException {
         log(0, "'action':'Give','Action':1,'status':1,'type':1,'seq':1,'cost':1,'timestamp':1");
         expect(0, "Agrees");

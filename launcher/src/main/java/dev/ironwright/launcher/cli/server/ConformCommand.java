@@ -29,6 +29,8 @@ import dev.ironwright.launcher.json.Json;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.protocols.loader.LoadException;
+import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.runtime.StepLog;
 
 import picocli.CommandLine.Model.CommandSpec;
@@ -161,6 +163,21 @@ public final class ConformCommand implements Command {
                 !options.hasOption("--no-sampling"));
     }
 
+    private static Loaded compile(ModelChoice modelChoice, ParsedOptions options) {
+        try {
+            return modelChoice.compileModel();
+        } catch (LoadException e) {
+            if (options.positionalArgument(1).isPresent()
+                    || !String.valueOf(e.getMessage()).startsWith("no such model")) {
+                throw e;
+            }
+            throw CommandFailure.usageError(
+                    "the logs name the model %s, which is not built in"
+                            .formatted(modelChoice.modelName()),
+                    "Give its source after the folder: ./ironwright conform DIR MODEL.java");
+        }
+    }
+
     /// @param assumptions collects sentences for the verdict, each with a leading space
     private static LoadedModel loadModel(
             StepLogs logs, ParsedOptions options, Console console, List<String> assumptions)
@@ -173,7 +190,7 @@ public final class ConformCommand implements Command {
                         List.of(),
                         options.networkOverride("--network"),
                         ClassPathOption.parseEntries(options));
-        var compiledModel = modelChoice.compileModel();
+        var compiledModel = compile(modelChoice, options);
         if (options.hasOption("--app")) {
             var cacheFolder =
                     GeneratedServers.cache(console.processEnvironment().environmentVariables());
