@@ -9,25 +9,21 @@ import dev.ironwright.invariants.induction.InductionReport.Consecution;
 import dev.ironwright.invariants.induction.ObligationOutcome;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
-import dev.ironwright.invariants.induction.counterexample.RelevantStatePart;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
-import dev.ironwright.protocols.At;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /// Builds the report of an induction check: a matrix of invariants and actions, and the
@@ -262,7 +258,7 @@ public record InductionDocument(InductionReport inductionReport) {
                                 1,
                                 "false: " + ModelDescriptions.formatClaimInstance(it, instance)));
         counterexample.explanation().ifPresent(out::addText);
-        addRelevantParts(counterexample, out);
+        RelevantPartsSection.add(counterexample, out);
         switch (counterexample.reachability()) {
             case ReachabilityResult.Reachable(var trace) -> {
                 out.add(
@@ -293,52 +289,13 @@ public record InductionDocument(InductionReport inductionReport) {
             out.addText(
                     inductionReport.violatedClaimNames().isEmpty()
                             ? counterexample.adviceWithoutLemma()
-                            : "Fix the bug that the verdict names first; it may also cause this"
-                                  + " failure.");
+                            : "Fix the bug in the verdict first; it may cause this failure too.");
         }
         if (!counterexample.suggestedLemma().isEmpty()) {
             out.addText("Suggested invariant, which holds in all explored states:");
             out.addCode(counterexample.suggestedLemma());
         }
         out.addGap();
-    }
-
-    private void addRelevantParts(Counterexample counterexample, DocumentBuilder out) {
-        if (!counterexample.relevantParts().isEmpty()) {
-            out.addText("Relevant parts of the state:");
-        }
-        counterexample
-                .relevantParts()
-                .forEach(relevantPart -> out.addDetail(describeRelevantPart(relevantPart)));
-    }
-
-    private static String describeRelevantPart(RelevantStatePart relevantPart) {
-        return switch (relevantPart) {
-            case RelevantStatePart.RequiredValue(
-                            var variableName,
-                            var value,
-                            var irrelevantFields) ->
-                    variableName
-                            + " = "
-                            + ValueText.of(
-                                    value instanceof At<?> hostState ? hostState.state() : value)
-                            + describeIrrelevantFields(irrelevantFields);
-            case RelevantStatePart.RequiredPacket(var packet, var irrelevantFields) ->
-                    "in the network: "
-                            + ValueText.of(packet)
-                            + describeIrrelevantFields(irrelevantFields);
-            case RelevantStatePart.AbsentPackets(long candidateCount) ->
-                    "absent: "
-                            + formatCount(candidateCount, "candidate")
-                            + " that would satisfy the claim";
-        };
-    }
-
-    private static String describeIrrelevantFields(Set<String> fields) {
-        return fields.isEmpty()
-                ? ""
-                : ", for any %s that the invariants allow"
-                        .formatted(TextFormat.joinWithAnd(fields.stream().sorted().toList()));
     }
 
     private Sentence verdictSentence() {
