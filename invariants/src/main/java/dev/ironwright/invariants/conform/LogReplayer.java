@@ -383,7 +383,7 @@ public final class LogReplayer {
         // A line that only waits for a packet is the least likely to be wrong.
         var match =
                 blocked.stream()
-                        .filter(it -> !mayPostpone(it) || it.rejectedStep().isPresent())
+                        .filter(it -> !mayPostpone(it) || !it.lacksPacket())
                         .findFirst()
                         .orElse(blocked.getFirst());
         var line = match.log.pendingLine();

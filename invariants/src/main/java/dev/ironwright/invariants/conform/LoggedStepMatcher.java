@@ -45,6 +45,7 @@ final class LoggedStepMatcher {
     private final Object hostState;
     private final Set<Candidate> candidates = new LinkedHashSet<>();
     private final List<Rejection> rejections = new ArrayList<>();
+    private boolean lacksPacket;
     private Optional<Candidate.Take> rejectedStep = Optional.empty();
     private int rejectionCount;
     private boolean dependsOnOtherHosts;
@@ -101,6 +102,11 @@ final class LoggedStepMatcher {
 
     int evaluationCount() {
         return candidates.size() + rejectionCount;
+    }
+
+    /// Returns whether the network has no packet that this line could have received.
+    boolean lacksPacket() {
+        return lacksPacket;
     }
 
     /// Returns the step as the host logged it, if the line identifies one.
@@ -249,6 +255,7 @@ final class LoggedStepMatcher {
                         .flatMap(packet -> network.deliveriesOf(packet).stream())
                         .toList();
         if (deliveries.isEmpty()) {
+            lacksPacket = true;
             reject("the model's network can deliver no matching packet to " + log.hostId);
         }
         return deliveries;
@@ -273,7 +280,9 @@ final class LoggedStepMatcher {
         var deliveries = network.deliveriesOf(packet);
         dependsOnOtherHosts = !network.contains(packet) && maySendLater(sender);
         if (deliveries.isEmpty()) {
-            reject(network.whyUndeliverable(packet));
+            lacksPacket = true;
+            var caveat = dependsOnOtherHosts ? " (the sender's later lines were not reached)" : "";
+            reject(network.whyUndeliverable(packet) + caveat);
         }
         return deliveries;
     }
