@@ -26,9 +26,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Runs command lines on one model, in this process.
@@ -50,10 +52,11 @@ final class ModelSession {
             Pattern.compile("on this machine, in ([^\\r\\n]+)\\R.*quit\\s+\\S", Pattern.DOTALL);
 
     private static final Pattern WALK_VIOLATION =
-            Pattern.compile("walk\\.scenario:\\d+: claim \\w+ is violated");
+            Pattern.compile("walk\\.scenario:(\\d+): claim (\\w+) is violated");
 
     private final String model;
     private final Path folder;
+    private final Set<String> declaredViolations = new HashSet<>();
     private Duration timeLimit;
     private Optional<Run> clusterStatus = Optional.empty();
 
@@ -93,7 +96,7 @@ final class ModelSession {
     }
 
     /// Runs a command line. `cluster` needs servers, so it runs while `run` shows their status.
-    Run run(String commandLine) {
+    Run run(String commandLine) throws IOException {
         if (commandLine.startsWith("run ")) {
             return runServers(arguments(commandLine));
         }
@@ -109,11 +112,22 @@ final class ModelSession {
             timeLimit = timeLimit.multipliedBy(2);
             return run(commandLine);
         }
-        // The walk does not declare the violations that it happens to pass through.
-        if (commandLine.startsWith("scenario ") && WALK_VIOLATION.matcher(run.out()).find()) {
-            return new Run(ExitCode.VIOLATED.number(), run.out(), run.err());
-        }
-        return run;
+        var violation = WALK_VIOLATION.matcher(run.out());
+        return violation.find()
+                        && declareViolation(
+                                Integer.parseInt(violation.group(1)), violation.group(2))
+                ? run(commandLine)
+                : run;
+    }
+
+    /// Asserts a violation that the walk passes through, so that its replay continues. Returns
+    /// false if the scenario already does.
+    private boolean declareViolation(int lineNumber, String claimName) throws IOException {
+        var file = folder.resolve("walk.scenario");
+        var lines = new ArrayList<>(Files.readAllLines(file));
+        lines.add(lineNumber, "check: violates " + claimName);
+        Files.write(file, lines);
+        return declaredViolations.add(lineNumber + claimName);
     }
 
     private String[] arguments(String commandLine) {
