@@ -106,11 +106,6 @@ public record ModelChoice(
                 modelName, boundSettings, fallbackSettings, claimNames, networkOverride, classPath);
     }
 
-    public ModelChoice withFallbackSettings(Map<String, String> settings) {
-        return new ModelChoice(
-                modelName, boundSettings, settings, selectedClaims, networkOverride, classPath);
-    }
-
     /// Loads the model. A seeded bug supplies its own bounds, unless they are overridden.
     public LoadedModel load() {
         return load(compileModel());

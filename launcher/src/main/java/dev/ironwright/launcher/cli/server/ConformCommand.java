@@ -199,11 +199,11 @@ public final class ConformCommand implements Command {
                     GeneratedServers.cached(compiledModel, cacheFolder)
                             .extend(compiledModel, appSourceFile, cacheFolder);
         }
-        modelChoice =
-                modelChoice.withFallbackSettings(
-                        compiledModel.model().bounds().withAddedParameters(logs.boundSettings()));
+
         var loadedModel = modelChoice.load(compiledModel);
-        var boundSettings = new LinkedHashMap<>(modelChoice.fallbackSettings());
+        var boundSettings =
+                new LinkedHashMap<>(
+                        compiledModel.model().bounds().withAddedParameters(logs.boundSettings()));
         boundSettings.putAll(modelChoice.boundSettings());
         var hostCountSettings =
                 logs.inferHostCountBounds(loadedModel.compiledModel().model(), boundSettings);
