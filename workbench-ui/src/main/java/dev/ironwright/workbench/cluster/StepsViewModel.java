@@ -122,13 +122,24 @@ public final class StepsViewModel {
         liveUpdatesEnabled.subscribe(isLive -> {
             if (isLive) {
                 conformance.get().ifPresent(this::drawLatestSteps);
+            } else if (redrawInProgress) {
+                redrawShownSteps();
             }
         });
-        hiddenActions.addListener(
-                (SetChangeListener<String>)
-                        _ ->
-                                currentFrame.ifPresent(it ->
-                                        drawSteps(it.recentSteps, it.stepNumber(selectedRow()))));
+        hiddenActions.addListener((SetChangeListener<String>) _ -> applyHiddenActions());
+    }
+
+    private void applyHiddenActions() {
+        if (liveUpdatesEnabled.get()) {
+            conformance.get().ifPresent(this::drawLatestSteps);
+        } else {
+            redrawShownSteps();
+        }
+    }
+
+    /// Redraws the steps that are shown, keeps the selection, and discards any pending redraw.
+    private void redrawShownSteps() {
+        currentFrame.ifPresent(it -> drawSteps(it.recentSteps, it.stepNumber(selectedRow())));
     }
 
     private int selectedRow() {
@@ -189,6 +200,7 @@ public final class StepsViewModel {
     void reset(ConfiguredModel newConfiguredModel) {
         redrawJob.discardRun();
         currentFrame = Optional.empty();
+        conformance.set(Optional.empty());
         if (configuredModel
                 .filter(it -> it.modelNameOrPath().equals(newConfiguredModel.modelNameOrPath()))
                 .isEmpty()) {
@@ -197,7 +209,6 @@ public final class StepsViewModel {
         configuredModel = Optional.of(newConfiguredModel);
         latestProgress = Optional.empty();
         redrawInProgress = false;
-        conformance.set(Optional.empty());
         counterexample.set(Optional.empty());
         errorMessage.set("");
         actionNames.set(Set.of());
@@ -279,10 +290,12 @@ public final class StepsViewModel {
         }
     }
 
-    /// Stops live updates of the sequence diagram, and selects the step in the given row.
+    /// Stops live updates of the sequence diagram, and selects the step in the given row. The
+    /// selection changes immediately, because the user's next command refers to it.
     private void selectRow(int row) {
         liveUpdatesEnabled.set(false);
-        currentFrame.ifPresent(it -> drawSteps(it.recentSteps, it.stepNumber(row)));
+        currentFrame.ifPresent(it -> traceViewModel.show(it.diagramContent, row));
+        redrawShownSteps();
     }
 
     /// When the selected step was taken, in milliseconds since 1970; empty before the first.

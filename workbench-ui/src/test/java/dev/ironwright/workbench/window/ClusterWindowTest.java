@@ -103,21 +103,12 @@ class ClusterWindowTest {
         var steps = window.model().cluster().stepsViewModel();
         window.click("#cluster-sequence");
         window.await(steps.liveUpdatesProperty(), live -> !live);
-        var hiddenStep =
-                steps.traceViewModel()
-                        .stepRowsProperty()
-                        .get()
-                        .get(steps.traceViewModel().selectedStateIndexProperty().get());
-        var action = hiddenStep.title().split("\\(", 2)[0];
+        var action = actionName(selectedStep(window));
         window.click("#hide-action");
         window.await(
                 steps.traceViewModel().stepRowsProperty(),
-                rows -> rows.stream().noneMatch(row -> row.title().startsWith(action)));
-        var chosen =
-                steps.traceViewModel()
-                        .stepRowsProperty()
-                        .get()
-                        .get(steps.traceViewModel().selectedStateIndexProperty().get());
+                rows -> rows.stream().noneMatch(row -> actionName(row).equals(action)));
+        var chosen = selectedStep(window);
         window.screenshot("83-cluster-moment");
         window.click("#explore-moment");
         window.await(window.model().pageProperty(), Page.EXPLORE::equals);
@@ -131,6 +122,16 @@ class ClusterWindowTest {
         window.click("#page-cluster");
         window.click("#live");
         window.await(steps.liveUpdatesProperty(), live -> live);
+    }
+
+    private static StepRow selectedStep(OpenWindow window) {
+        var trace = window.model().cluster().stepsViewModel().traceViewModel();
+        return Fx.call(
+                () -> trace.stepRowsProperty().get().get(trace.selectedStateIndexProperty().get()));
+    }
+
+    private static String actionName(StepRow row) {
+        return row.title().split("\\(", 2)[0];
     }
 
     private static boolean running(List<ServerStatus> servers, String name) {

@@ -35,8 +35,10 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -45,6 +47,9 @@ import java.util.function.Predicate;
 final class OpenWindow implements AutoCloseable {
 
     private static final Bounds EMPTY = new BoundingBox(0, 0, 0, 0);
+
+    /// Delays every background task, to expose tests and views that rely on a fast machine.
+    private static final long DELAY_MILLIS = Long.getLong("tests.window.delay", 0);
 
     private final ExecutorService pool = Executors.newCachedThreadPool();
     private final NoticesViewModel notices = new NoticesViewModel();
@@ -61,7 +66,12 @@ final class OpenWindow implements AutoCloseable {
     OpenWindow(Theme theme, double width, double height, Settings settings) {
         Fx.start();
         appearance = Fx.call(() -> new Appearance(theme));
-        var threads = new Threads(pool, Platform::runLater, notices::reportError);
+        var background =
+                DELAY_MILLIS == 0
+                        ? pool
+                        : CompletableFuture.delayedExecutor(
+                                DELAY_MILLIS, TimeUnit.MILLISECONDS, pool);
+        var threads = new Threads(background, Platform::runLater, notices::reportError);
         model =
                 Fx.call(() ->
                         new WorkbenchViewModel(
