@@ -37,7 +37,10 @@ public final class SourceViewModel {
     private DependencyFiles dependencies = DependencyFiles.NONE;
     private Optional<Consumer<Loaded>> pendingOnModelReady = Optional.empty();
     private final CodeAssistance codeAssistance;
-    private boolean pollInProgress;
+
+    /// Periodic polls wait for these, so that they never supersede the check for a user's command.
+    private int pendingPollCount;
+
     private final BackgroundJob<Void> compileJob;
     private int pollCount;
 
@@ -152,7 +155,8 @@ public final class SourceViewModel {
 
     /// Polls for external changes, reloading and recompiling unedited files.
     public void pollForChanges() {
-        if (!pollInProgress && !(compilationState.get() instanceof CompilationState.Compiling)) {
+        if (pendingPollCount == 0
+                && !(compilationState.get() instanceof CompilationState.Compiling)) {
             checkDiskForChanges(changedOnDisk -> {
                 if (changedOnDisk && !openFiles.hasUnsavedChangesProperty().get()) {
                     reload(_ -> {});
@@ -173,7 +177,7 @@ public final class SourceViewModel {
             onChecked.accept(false);
             return;
         }
-        pollInProgress = true;
+        pendingPollCount++;
         var isRunStillCurrent = compileJob.isRunStillCurrent();
         int pollNumber = ++pollCount;
         threads.submit(
@@ -184,7 +188,7 @@ public final class SourceViewModel {
                                         : List.of(),
                                 previousDependencies.withCurrentHashes()),
                 diskState -> {
-                    pollInProgress = false;
+                    pendingPollCount--;
                     if (isRunStillCurrent.getAsBoolean() && pollNumber == pollCount) {
                         boolean filesChanged =
                                 savePath.isPresent()
@@ -195,7 +199,7 @@ public final class SourceViewModel {
                     }
                 },
                 failure -> {
-                    pollInProgress = false;
+                    pendingPollCount--;
                     threads.failureHandler().accept(failure);
                 });
     }

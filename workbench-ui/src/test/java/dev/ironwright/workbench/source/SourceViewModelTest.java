@@ -43,6 +43,19 @@ class SourceViewModelTest {
     }
 
     @Test
+    void commandBetweenTwoPollsIsNotLost() {
+        open(file.toString());
+        var models = new ArrayList<Loaded>();
+        source.pollForChanges();
+        executors.runBackgroundTasks();
+        source.withCurrentModel(models::add);
+        executors.runFxTasks();
+        source.pollForChanges();
+        settle();
+        assertEquals(1, models.size());
+    }
+
+    @Test
     void builtInProtocolIsReadOnly() {
         open("lock");
         assertEquals(Optional.empty(), source.saveLocationProperty().get());
