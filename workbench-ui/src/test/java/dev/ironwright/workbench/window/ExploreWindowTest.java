@@ -308,9 +308,17 @@ class ExploreWindowTest {
                         .explore()
                         .scenario()
                         .openScenario(bundled.name(), bundled.sourceText()));
-        window.until("the scenario", () -> tree(window) != before);
+        awaitOtherTree(window, before);
         settle(window);
         assertEquals("", window.model().explore().scenario().statusMessageProperty().get());
+    }
+
+    /// Waits until another exploration is open. There is none while it is loading.
+    static void awaitOtherTree(OpenWindow window, ExplorationTree previous) {
+        var explore = window.model().explore();
+        window.until(
+                "another exploration",
+                () -> explore.explorationTree().orElse(previous) != previous);
     }
 
     static void takeFourSteps(OpenWindow window) {

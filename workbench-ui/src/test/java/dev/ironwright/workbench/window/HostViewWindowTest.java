@@ -175,7 +175,7 @@ class HostViewWindowTest {
             window.await(scenario.statusMessageProperty(), text -> text.startsWith("Saved"));
             var before = tree(window);
             Fx.run(() -> scenario.openScenario(file));
-            window.until("the saved tree", () -> tree(window) != before);
+            ExploreWindowTest.awaitOtherTree(window, before);
             settle(window);
             assertEquals(3, tree(window).nodeCount());
             assertShows(window, "server2", "STOPPED");

@@ -95,7 +95,7 @@ class KeptExplorationsWindowTest {
             window.setBound("lastBallot", "2");
             window.screenshot("62-bounds-changed");
             window.click("#explore-anew");
-            window.until("the new exploration", () -> tree(window) != original);
+            ExploreWindowTest.awaitOtherTree(window, original);
             settle(window);
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);

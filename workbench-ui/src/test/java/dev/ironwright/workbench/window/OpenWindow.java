@@ -2,6 +2,7 @@ package dev.ironwright.workbench.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.ironwright.testing.Seeds;
 import dev.ironwright.workbench.Workbench;
 import dev.ironwright.workbench.WorkbenchViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
@@ -16,7 +17,6 @@ import dev.ironwright.workbench.theme.Theme;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 import javafx.event.Event;
-import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -42,15 +42,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /// A test driver that opens the workbench with real services and simulates user input.
 final class OpenWindow implements AutoCloseable {
 
-    private static final Bounds EMPTY = new BoundingBox(0, 0, 0, 0);
-
-    /// Delays every background task, to expose tests and views that rely on a fast machine.
+    /// The longest delay of a background task. Delays expose code that relies on a fast machine.
     private static final long DELAY_MILLIS = Long.getLong("tests.window.delay", 0);
 
+    private final RandomGenerator random = Seeds.random(1);
     private final ExecutorService pool = Executors.newCachedThreadPool();
     private final NoticesViewModel notices = new NoticesViewModel();
     private final Appearance appearance;
@@ -66,12 +66,11 @@ final class OpenWindow implements AutoCloseable {
     OpenWindow(Theme theme, double width, double height, Settings settings) {
         Fx.start();
         appearance = Fx.call(() -> new Appearance(theme));
-        var background =
-                DELAY_MILLIS == 0
-                        ? pool
-                        : CompletableFuture.delayedExecutor(
-                                DELAY_MILLIS, TimeUnit.MILLISECONDS, pool);
-        var threads = new Threads(background, Platform::runLater, notices::reportError);
+        var threads =
+                new Threads(
+                        DELAY_MILLIS == 0 ? pool : this::executeAfterRandomDelay,
+                        Platform::runLater,
+                        notices::reportError);
         model =
                 Fx.call(() ->
                         new WorkbenchViewModel(
@@ -80,6 +79,12 @@ final class OpenWindow implements AutoCloseable {
         await(model.library().loadingProperty(), loading -> !loading);
         until("the focus of the window", stage::isFocused);
         Fx.awaitPulses(3);
+    }
+
+    private synchronized void executeAfterRandomDelay(Runnable task) {
+        CompletableFuture.delayedExecutor(
+                        random.nextLong(DELAY_MILLIS), TimeUnit.MILLISECONDS, pool)
+                .execute(task);
     }
 
     private Stage show(double width, double height) {
@@ -340,14 +345,18 @@ final class OpenWindow implements AutoCloseable {
         return focusOwner != null;
     }
 
-    /// Waits until the node exists and has the same nonempty bounds in two consecutive frames.
+    /// Waits until the node is shown and enabled, and has the same bounds in two consecutive frames.
     private void awaitStableBounds(String selector) {
-        var before = new AtomicReference<>(EMPTY);
+        var before = new AtomicReference<>(Optional.<Bounds>empty());
         until(
                 selector + " at rest",
                 () -> {
-                    var bounds = find(selector).map(Nodes::screenBounds).orElse(EMPTY);
-                    return !bounds.isEmpty() && bounds.equals(before.getAndSet(bounds));
+                    var bounds =
+                            find(selector)
+                                    .filter(node -> !node.isDisabled())
+                                    .map(Nodes::screenBounds)
+                                    .filter(box -> box.getWidth() > 0 && box.getHeight() > 0);
+                    return bounds.equals(before.getAndSet(bounds)) && bounds.isPresent();
                 });
     }
 
