@@ -43,7 +43,8 @@ public record GeneratedServers(HostCode code, List<Path> places) {
                                 Stream.of(System.getProperty("java.class.path")))
                         .toList();
         return JavaCommand.of(
-                List.of("-XX:+UseSerialGC"),
+                // Local servers share cores with each other's JIT compilers, so they inline less.
+                List.of("-XX:+UseSerialGC", "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000"),
                 classPath,
                 Server.class.getName(),
                 List.of(code.getClass().getName()));
