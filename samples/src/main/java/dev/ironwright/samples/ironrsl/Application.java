@@ -229,13 +229,14 @@ public enum Application {
             }
             var result = app.answer(request);
             var reply = result.reply();
-            boolean isLongRead =
-                    SessionTable.isDiscardable(reply.seqno(), reply.reply())
-                            && isRead(request.request());
+            boolean isLong = SessionTable.isDiscardable(reply.seqno(), reply.reply());
+            boolean isLongRead = isLong && isRead(request.request());
             var next =
                     Persistent.copyOf(replies).plus(client, isLongRead ? reply.discarded() : reply);
-            for (var other : table(next).repliesToDiscard(client, Reply::reply)) {
-                next = next.plus(other, Objects.requireNonNull(next.get(other)).discarded());
+            if (isLong) {
+                for (var other : table(next).repliesToDiscard(client, Reply::reply)) {
+                    next = next.plus(other, Objects.requireNonNull(next.get(other)).discarded());
+                }
             }
             if (known == null) next = next.minusAll(table(next).evictions());
             return new Answered(new Sessions(result.state(), capacity, next), reply);

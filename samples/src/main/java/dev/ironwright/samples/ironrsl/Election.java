@@ -130,6 +130,9 @@ public record Election(
     }
 
     Election reflectExecutedRequestBatch(RequestBatch batch) {
+        if (requestsReceivedThisEpoch.isEmpty() && requestsReceivedPrevEpochs.isEmpty()) {
+            return this;
+        }
         var executed = new HashMap<HostId, Long>();
         batch.requests().forEach(each -> executed.merge(each.client(), each.seqno(), Math::max));
         return with(

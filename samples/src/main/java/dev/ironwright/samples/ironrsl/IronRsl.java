@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 /// as it stands in the Ironclad repository of 2023, with IronFleet's names.
 @KeyValueService(when = "application=key_value", transactions = true)
 @Replicated(Replacement.class)
-@CompatibleCode(current = "8c5cf958d3ed1df7", earlier = "e7d63a37603bcf96")
+@CompatibleCode(current = "d0a7c612e958c472", earlier = "e7d63a37603bcf96")
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
                 SchedulerActions,

@@ -76,13 +76,15 @@ public record Proposer(
         var left = Persistent.copyOf(highestSeqnoRequestedByClientThisView);
         for (var request : executed.requests()) {
             var client = request.client();
+            var highest = left.get(client);
+            if (highest == null) continue;
             long answered = app.newestReply(client).map(Reply::seqno).orElse(-1L);
             if (app instanceof Application.Once
                     && request.seqno() >= SessionTable.FIRST_EVICTABLE) {
                 // A rejection is not stored, so a retry must be decided again to receive it.
                 answered = Math.max(answered, request.seqno());
             }
-            if (left.getOrDefault(client, Long.MAX_VALUE) <= answered) {
+            if (highest <= answered) {
                 left = left.minus(client);
             }
         }
