@@ -67,6 +67,8 @@ public final class Server {
     ///
     /// @param args the options `--host` and `--config`, or one of the [ClusterCommands]
     public static void main(HostCode hostCode, String[] args) {
+        // Netty's default level records a stack trace for one in 128 buffers.
+        System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         System.exit(new Server(hostCode).run(List.of(args)));
     }
 

@@ -190,9 +190,9 @@ public final class DurableHost {
     /// Moves the host's output to the peer and client queues. Returns true if there was any.
     public boolean routeOutput() {
         var messages = host.drain();
+        digests.addToOutputDigest(messages, peersByName.keySet());
         for (var message : messages) {
             var peer = peersByName.get(message.to());
-            digests.addToOutputDigest(message, peer != null);
             if (message.message().length > ReliablePeerLink.MAX_MESSAGE_BYTES) {
                 oversizedMessageCount++;
             } else if (peer == null) {

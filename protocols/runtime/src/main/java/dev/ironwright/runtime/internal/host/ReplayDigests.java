@@ -1,9 +1,12 @@
 package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostName;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.zip.CRC32C;
 
 /// Computes the digests that show whether a replay reproduces the original run.
@@ -35,11 +38,20 @@ public final class ReplayDigests {
         return Snapshots.callWithLargeStack(host.state()::get);
     }
 
-    /// Adds a message to the output digest. A message to a server may contain a saved state.
-    void addToOutputDigest(Host.Sent sentMessage, boolean isToServer) {
-        int hash =
-                isToServer ? unorderedHash(sentMessage.message()) : checksum(sentMessage.message());
-        outputDigest = 31 * (31 * outputDigest + sentMessage.to().index()) + hash;
+    /// Adds messages to the output digest. A message to a server may contain a saved state.
+    void addToOutputDigest(List<Host.Sent> messages, Set<HostName> servers) {
+        // The copies of a broadcast share one array, which is hashed once.
+        byte[] lastServerMessage = null;
+        int lastServerHash = 0;
+        for (var sent : messages) {
+            boolean isToServer = servers.contains(sent.to());
+            if (isToServer && sent.message() != lastServerMessage) {
+                lastServerMessage = sent.message();
+                lastServerHash = unorderedHash(lastServerMessage);
+            }
+            int hash = isToServer ? lastServerHash : checksum(sent.message());
+            outputDigest = 31 * (31 * outputDigest + sent.to().index()) + hash;
+        }
     }
 
     private int checksum(byte[] bytes) {

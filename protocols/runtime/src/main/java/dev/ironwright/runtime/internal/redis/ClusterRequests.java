@@ -61,7 +61,7 @@ final class ClusterRequests {
         } else if (command.isDelete()) {
             delete(command);
         } else if (command.name().equals("set")) {
-            await(store.set(words.get(1), words.get(2)), _ -> replies.line("+OK"));
+            await(store.set(words.get(1), words.get(2)), _ -> replies.ok());
         } else {
             await(
                     store.get(words.get(1)),

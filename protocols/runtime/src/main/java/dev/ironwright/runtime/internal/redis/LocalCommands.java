@@ -56,7 +56,7 @@ final class LocalCommands {
             case "hello" -> hello(command);
             case "info" -> info(command);
             case "client" -> client(command);
-            case "select", "unwatch" -> replies.line("+OK");
+            case "select", "unwatch" -> replies.ok();
             default -> throw new AssertionError("not a local command: " + command.name());
         }
     }
@@ -123,10 +123,10 @@ final class LocalCommands {
             }
         } else if (subcommand.equals("setname") && count == 2) {
             if (trySetName(command.words().get(2))) {
-                replies.line("+OK");
+                replies.ok();
             }
         } else if (subcommand.equals("setinfo") && count == 3) {
-            replies.line("+OK");
+            replies.ok();
         } else {
             replies.error(
                     "ERR unknown subcommand or wrong number of arguments for '"

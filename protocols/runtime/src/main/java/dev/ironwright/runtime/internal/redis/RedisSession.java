@@ -105,7 +105,7 @@ final class RedisSession {
             return;
         }
         if (!isCommit) {
-            replies.line("+OK");
+            replies.ok();
         } else if (mustAbort) {
             replies.error("EXECABORT Transaction discarded because of previous errors.");
         } else {

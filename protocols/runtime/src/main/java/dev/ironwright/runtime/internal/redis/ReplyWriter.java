@@ -3,10 +3,18 @@ package dev.ironwright.runtime.internal.redis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+
+import java.nio.ByteBuffer;
 
 /// Writes replies in a connection's protocol version, RESP2 or RESP3. Does not flush.
 final class ReplyWriter {
+
+    private static final ByteBuf OK =
+            Unpooled.unreleasableBuffer(
+                    Unpooled.wrappedBuffer(
+                            ByteBuffer.allocateDirect(5).put("+OK\r\n".getBytes(UTF_8)).flip()));
 
     private final Channel channel;
     private boolean usesResp3;
@@ -25,6 +33,11 @@ final class ReplyWriter {
 
     void line(String text) {
         writeWithCrlf(text.replace('\r', ' ').replace('\n', ' ').getBytes(UTF_8));
+    }
+
+    /// Writes the most frequent reply without allocating a buffer.
+    void ok() {
+        write(OK.duplicate());
     }
 
     void error(String error) {
