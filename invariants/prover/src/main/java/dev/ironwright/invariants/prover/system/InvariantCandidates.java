@@ -172,7 +172,7 @@ public final class InvariantCandidates {
         } else if (valueClass.isEnum()) {
             add(
                     path,
-                    "is a " + valueClass.getSimpleName(),
+                    "is a constant of " + valueClass.getSimpleName(),
                     state ->
                             values.apply(state)
                                     .allMatch(
@@ -259,7 +259,7 @@ public final class InvariantCandidates {
             alternatives.add(
                     new GuessedInvariant(
                             UnknownValues.readable(path)
-                                    + " is a "
+                                    + " has the role "
                                     + role.stateClass().getSimpleName(),
                             path,
                             Optional.of(role),
