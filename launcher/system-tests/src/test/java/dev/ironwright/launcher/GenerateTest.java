@@ -234,5 +234,8 @@ class GenerateTest {
     void warnsThatServersDoNotEnforceInitialConditions() {
         var run = Run.of("generate", "alternating-bit", "--out", folder.resolve("code").toString());
         assertTrue(run.out().contains("initial states that each server chooses alone"), run::out);
+        var servers = Run.of("run", "alternating-bit", "--for", "1s");
+        assertTrue(
+                servers.unwrappedErr().contains("servers ignore `where` conditions"), servers::err);
     }
 }

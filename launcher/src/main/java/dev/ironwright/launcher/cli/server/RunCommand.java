@@ -110,6 +110,13 @@ public final class RunCommand implements Command {
         }
         var loadedModel = loadModel(parsedOptions);
         var generatedServers = compileServers(loadedModel, parsedOptions, console);
+        if (loadedModel.instance().setup().excluding(List.of()).isPresent()) {
+            console.printErr(
+                    List.of(
+                            "Warning: servers ignore `where` conditions, so they may start in a"
+                                    + " state that was not checked.",
+                            "Give each host one initial state."));
+        }
         try {
             return parsedOptions.hasOption("--replica") || parsedOptions.hasOption("--config")
                     ? runReplica(parsedOptions, generatedServers.code())
