@@ -53,7 +53,11 @@ public final class RunningServer implements AutoCloseable {
             redisListener =
                     configuration.redis().isPresent()
                             ? Optional.of(
-                                    RedisListener.open(setup.code(), setup.self(), configuration))
+                                    RedisListener.open(
+                                            setup.code(),
+                                            setup.self(),
+                                            configuration,
+                                            resources.warningSink))
                             : Optional.empty();
         } catch (IOException e) {
             statusPage.ifPresent(StatusPage::close);

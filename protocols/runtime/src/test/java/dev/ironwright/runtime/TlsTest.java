@@ -6,7 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.ironwright.runtime.ClusterConfiguration.Certificates;
+import dev.ironwright.runtime.internal.redis.RedisListener;
+import dev.ironwright.runtime.internal.status.ServerLog;
 import dev.ironwright.testing.Seeds;
 
 import io.netty.handler.ssl.JdkSslContext;
@@ -19,9 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import javax.net.ssl.SSLSocket;
 
@@ -104,6 +112,39 @@ final class TlsTest {
                         return cluster.closedCount(0, "certificate") > 0;
                     });
         }
+    }
+
+    @Test
+    void redisClientWithoutTlsIsLoggedWithoutItsData() throws Exception {
+        var lines = new CopyOnWriteArrayList<String>();
+        try (var cluster = cluster()) {
+            var base = cluster.configuration(client);
+            var configuration =
+                    new ClusterConfiguration(
+                            base.protocol(),
+                            base.name(),
+                            base.hosts(),
+                            base.parameters(),
+                            base.data(),
+                            base.tls(),
+                            base.open(),
+                            base.udp(),
+                            base.status(),
+                            base.log(),
+                            Optional.of(0));
+            var log = new ServerLog(cluster.server(0), InstantSource.system(), lines::add);
+            try (var _ = RedisListener.open(ECHO, cluster.server(0), configuration, log)) {
+                int port = Integer.parseInt(lines.getFirst().replaceFirst(".* on port ", ""));
+                try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                    socket.getOutputStream().write("SET key secret\r\n".getBytes(UTF_8));
+                    LocalCluster.await("a warning", () -> lines.size() > 1);
+                }
+            }
+        }
+        assertEquals(
+                "Redis connection rejected: the peer does not use TLS; enable it there, with a"
+                        + " certificate",
+                lines.getLast().replaceFirst(".* WARN  replica0 ", ""));
     }
 
     private static void assertRefused(Optional<Certificates> certificates, String reason)

@@ -241,7 +241,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        close(CloseReason.BY_PEER, "closed by the peer");
+        var hint =
+                peerGreeting == null ? " before its greeting; the tls.* settings may differ" : "";
+        close(CloseReason.BY_PEER, "closed by the peer" + hint);
         sendQueue.clear();
         eventHandler.onClosed(
                 this, closeReason == null ? CloseReason.BY_PEER : closeReason, closeDetail);
@@ -251,7 +253,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         var errorMessage = String.valueOf(cause.getMessage());
         if (hasCause(cause, SSLException.class)) {
-            close(CloseReason.CERTIFICATE, errorMessage);
+            close(CloseReason.CERTIFICATE, Tls.describeFailure(cause));
         } else {
             close(
                     cause instanceof IOException ? CloseReason.BROKEN : CloseReason.BAD_FRAME,

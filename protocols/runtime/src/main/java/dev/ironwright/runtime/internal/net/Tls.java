@@ -6,6 +6,7 @@ import dev.ironwright.runtime.HostName;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -51,6 +52,14 @@ public final class Tls {
         return configuration.tls().isPresent()
                 ? Optional.of(of(configuration.tls().get()))
                 : Optional.empty();
+    }
+
+    /// Describes a failed handshake. Plain text from the peer may contain data, and is omitted.
+    public static String describeFailure(Throwable failure) {
+        return failure instanceof NotSslRecordException
+                        || failure.getCause() instanceof NotSslRecordException
+                ? "the peer does not use TLS; enable it there, with a certificate"
+                : String.valueOf(failure.getMessage());
     }
 
     private static Tls of(Certificates certificateFiles) throws IOException {

@@ -4,11 +4,14 @@ import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.internal.net.Tls;
+import dev.ironwright.runtime.internal.status.ServerLog;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.ssl.SslHandler;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -16,6 +19,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import javax.net.ssl.SSLException;
 
 /// Accepts Redis connections and forwards their commands through one [Client] of the cluster.
 ///
@@ -42,7 +48,10 @@ public final class RedisListener implements AutoCloseable {
 
     /// Listens on the server's own address, with the cluster's TLS settings.
     public static RedisListener open(
-            HostCode hostCode, HostName localServer, ClusterConfiguration configuration)
+            HostCode hostCode,
+            HostName localServer,
+            ClusterConfiguration configuration,
+            Consumer<String> warningSink)
             throws IOException {
         var address =
                 new InetSocketAddress(
@@ -54,7 +63,14 @@ public final class RedisListener implements AutoCloseable {
                         hostCode.supportsKeyValueTransactions());
         var endpoint = listener.client.endpoint();
         try {
-            endpoint.listen(address, listener::newConnectionHandler);
+            var boundAddress =
+                    endpoint.listen(
+                            address,
+                            channel -> {
+                                logFailedHandshake(channel, warningSink);
+                                return listener.newConnectionHandler(channel);
+                            });
+            ServerLog.info(warningSink, "accepts Redis clients on port " + boundAddress.getPort());
         } catch (IOException e) {
             listener.close();
             throw new IOException(e.getMessage() + "; choose another port for redis", e);
@@ -63,6 +79,20 @@ public final class RedisListener implements AutoCloseable {
                 endpoint.loop()
                         .scheduleWithFixedDelay(listener::tickConnections, 1, 1, TimeUnit.SECONDS);
         return listener;
+    }
+
+    private static void logFailedHandshake(Channel channel, Consumer<String> warningSink) {
+        var tlsHandler = channel.pipeline().get(SslHandler.class);
+        if (tlsHandler != null) {
+            tlsHandler
+                    .handshakeFuture()
+                    .addListener(handshake -> {
+                        if (handshake.cause() instanceof SSLException failure) {
+                            warningSink.accept(
+                                    "Redis connection rejected: " + Tls.describeFailure(failure));
+                        }
+                    });
+        }
     }
 
     private ChannelHandler newConnectionHandler(Channel channel) {
