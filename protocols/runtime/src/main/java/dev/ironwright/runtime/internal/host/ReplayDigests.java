@@ -4,6 +4,7 @@ import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostName;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -40,12 +41,12 @@ public final class ReplayDigests {
 
     /// Adds messages to the output digest. A message to a server may contain a saved state.
     void addToOutputDigest(List<Host.Sent> messages, Set<HostName> servers) {
-        // The copies of a broadcast share one array, which is hashed once.
+        // A broadcast is hashed once for all of its recipients.
         byte[] lastServerMessage = null;
         int lastServerHash = 0;
         for (var sent : messages) {
             boolean isToServer = servers.contains(sent.to());
-            if (isToServer && sent.message() != lastServerMessage) {
+            if (isToServer && !Arrays.equals(sent.message(), lastServerMessage)) {
                 lastServerMessage = sent.message();
                 lastServerHash = unorderedHash(lastServerMessage);
             }
