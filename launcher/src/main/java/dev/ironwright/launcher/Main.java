@@ -34,7 +34,10 @@ public final class Main {
         var err = new ProcessOutput(new FileOutputStream(FileDescriptor.err));
         var console =
                 new Console(
-                        utf8Stream(out), utf8Stream(err), ProcessEnvironment.ofCurrentProcess());
+                        System.in,
+                        utf8Stream(out),
+                        utf8Stream(err),
+                        ProcessEnvironment.ofCurrentProcess());
         var commands = new CommandDispatcher(console);
         if (!arguments.isEmpty() && !arguments.getFirst().equals("window")) {
             InterruptHandler.installSignalHandlers(() -> commands.reportInterrupt(arguments, out));
@@ -44,7 +47,7 @@ public final class Main {
         return exitCode;
     }
 
-    /// Runs a command line without a terminal, and returns its exit code.
+    /// Runs a command line without a terminal or input, and returns its exit code.
     public static int run(String[] args, PrintStream out, PrintStream err) {
         return new CommandDispatcher(new Console(out, err, ProcessEnvironment.withoutTerminal()))
                 .run(List.of(args));

@@ -9,11 +9,18 @@ import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.ControlCharacters;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
 
-/// A command's output streams. Results go to `out`; progress, warnings and logs go to `err`.
-public record Console(PrintStream out, PrintStream err, ProcessEnvironment processEnvironment) {
+/// A command's streams. Results go to `out`; progress, warnings and logs go to `err`.
+public record Console(
+        InputStream in, PrintStream out, PrintStream err, ProcessEnvironment processEnvironment) {
+
+    /// Creates a console whose input is empty.
+    public Console(PrintStream out, PrintStream err, ProcessEnvironment processEnvironment) {
+        this(InputStream.nullInputStream(), out, err, processEnvironment);
+    }
 
     /// Returns the colours for standard output.
     public AnsiStyle outStyle() {
@@ -27,7 +34,7 @@ public record Console(PrintStream out, PrintStream err, ProcessEnvironment proce
 
     /// Returns a console that prints results to `err`, leaving standard output free for data.
     public Console redirectedToErr() {
-        return new Console(err, err, processEnvironment);
+        return new Console(in, err, err, processEnvironment);
     }
 
     /// Prints a line of the result.

@@ -140,6 +140,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyEntryPointsReadStandardInput() {
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(Main|GradingProcessMain|runtime\\.Server)")
+                .should()
+                .accessField(System.class, "in")
+                .because("Surefire hangs if a test consumes its commands: use Console.in()")
+                .check(code);
+    }
+
+    @Test
     void viewModelsDoNotDependOnJavaFxNodes() {
         noClasses()
                 .that()

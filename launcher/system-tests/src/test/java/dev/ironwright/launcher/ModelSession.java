@@ -19,7 +19,6 @@ import dev.ironwright.workbench.services.Threads;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,19 +177,12 @@ final class ModelSession {
                         }
                     }
                 };
-        // The command reads standard input, which belongs to the test runner.
-        var standardInput = System.in;
-        System.setIn(InputStream.nullInputStream());
-        try {
-            int exit =
-                    Main.run(
-                            arguments,
-                            new PrintStream(out, true, UTF_8),
-                            new PrintStream(err, true, UTF_8));
-            return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
-        } finally {
-            System.setIn(standardInput);
-        }
+        int exit =
+                Main.run(
+                        arguments,
+                        new PrintStream(out, true, UTF_8),
+                        new PrintStream(err, true, UTF_8));
+        return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
     }
 
     /// Repeats `cluster status` until the servers have connected to each other.

@@ -73,6 +73,18 @@ class RunCommandTest {
         assertTrue(other.unwrappedErr().contains("set.application = own"), other::err);
     }
 
+    @Tag("integration")
+    @Test
+    void localClusterExecutesCommandsFromStandardInput() throws Exception {
+        var launched = CommandProcess.of(List.of("run", "lock", "--for", "1m"));
+        try (var in = launched.process().outputWriter()) {
+            in.write("stop 1\nquit\n");
+        }
+        var run = launched.run();
+        assertTrue(run.out().contains("host1 was killed."), run::out);
+        assertEquals(0, run.exit());
+    }
+
     /// The servers must exit even if the launcher is killed.
     @Tag("integration")
     @Test

@@ -123,8 +123,8 @@ record LocalClusterRun(
         return options.stringValue("--request").orElse("1=1");
     }
 
-    private static void readCommands(LocalClusterMonitor cluster) {
-        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    private void readCommands(LocalClusterMonitor cluster) {
+        var in = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8));
         in.lines().forEach(cluster::submitCommand);
     }
 
