@@ -55,12 +55,13 @@ class ShortPortsTest {
         assertEquals(states, run.json().get("distinctStates").getAsLong());
     }
 
+    /// Counts the lines of only those files in a folder that have been rewritten.
     private static long countCodeLines(Path folder) throws IOException {
         long count = 0;
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(ModelCorpus.SHORT_PORTS)) {
             for (var file : files.toList()) {
                 count +=
-                        Files.readAllLines(file).stream()
+                        Files.readAllLines(folder.resolve(file.getFileName())).stream()
                                 .filter(line -> !line.isBlank() && !line.strip().startsWith("//"))
                                 .count();
             }
