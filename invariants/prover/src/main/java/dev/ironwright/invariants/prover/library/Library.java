@@ -5,6 +5,7 @@ import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Nulls;
+import dev.ironwright.invariants.prover.value.Subsets;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicFaults;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
@@ -137,7 +138,9 @@ public final class Library {
 
     /// Returns the values of the functions that stand for library methods, for validation.
     public static Map<String, ToLongFunction<List<Long>>> computedFunctions() {
-        return NumberMethods.COMPUTED_FUNCTIONS;
+        var functions = new HashMap<>(NumberMethods.COMPUTED_FUNCTIONS);
+        functions.putAll(Subsets.COMPUTED_FUNCTIONS);
+        return functions;
     }
 
     private static Value negate(Value predicate) {

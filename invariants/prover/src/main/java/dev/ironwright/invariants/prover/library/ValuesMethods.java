@@ -46,7 +46,7 @@ final class ValuesMethods {
             case "subsets/1" ->
                     throw new UnsupportedConstructException(
                             "the subsets of a collection",
-                            "Count the elements that qualify, or choose one element in each step.");
+                            "Count the elements that qualify, or give the action a Set parameter.");
             default -> throw call.unsupported();
         };
     }

@@ -275,6 +275,17 @@ public final class SourceIndex {
         }
     }
 
+    /// Returns true if a record declares a constructor or an accessor, so that a copy of an
+    /// instance may differ from it.
+    public boolean mayChangeWhenCopied(Class<?> recordClass) {
+        var type = typeElementOf(recordClass);
+        return ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
+                        .anyMatch(constructor ->
+                                elements().getOrigin(constructor) == Elements.Origin.EXPLICIT)
+                || type.getRecordComponents().stream()
+                        .anyMatch(component -> declarationOf(component.getAccessor()) != null);
+    }
+
     /// Returns true if an interface of the model, or one that it extends, may replace an inherited
     /// method. A lambda does not record its interface, so such a call could not be dispatched.
     boolean overridesWithDefaultMethod(TypeMirror interfaceType) {

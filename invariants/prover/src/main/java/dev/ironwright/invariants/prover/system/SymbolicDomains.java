@@ -1,23 +1,33 @@
 package dev.ironwright.invariants.prover.system;
 
+import com.google.common.reflect.TypeToken;
+
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.StatePaths;
+import dev.ironwright.invariants.prover.value.Subsets;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.When;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Parameter;
+import dev.ironwright.protocols.model.Records;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The values that the parameters of actions and claims range over, by the rules of [Domains].
 record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout) {
@@ -29,29 +39,91 @@ record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout) {
         }
         if (Collection.class.isAssignableFrom(parameterClass)) {
             throw new UnsupportedConstructException(
-                    "the parameter " + parameter.name() + ", which ranges over collections");
+                    "the parameter " + parameter.name() + ", which ranges over collections",
+                    "Count the elements that qualify. An action may also range over the subsets of"
+                            + " a list.");
         }
         return named(parameter.domainNames()).orElseGet(() -> ofType(parameter, parameterClass));
     }
 
+    /// Returns the instances of an action, whose shared component, if any, holds `sharedValue`.
+    SymbolicCollection actionsOf(ActionType type, Value sharedValue) {
+        // The checker sets the shared component by copying the action.
+        if (type.hasSharedComponent() && evaluator.sources().mayChangeWhenCopied(type.record())) {
+            throw new UnsupportedConstructException(
+                    "a constructor or accessor in a receiving action with shared variables",
+                    "Move its code into step.");
+        }
+        var componentDomains = new ArrayList<SymbolicCollection>();
+        for (var component : Records.components(type.record())) {
+            componentDomains.add(
+                    type.parameters().stream()
+                            .filter(parameter -> parameter.name().equals(component.getName()))
+                            .findFirst()
+                            .map(parameter -> subsetsOf(parameter).orElseGet(() -> of(parameter)))
+                            .orElseGet(() -> SymbolicCollection.of(sharedValue)));
+        }
+        return instancesOf(type.record(), componentDomains);
+    }
+
+    /// Returns the values of a parameter that ranges over subsets.
+    private Optional<SymbolicCollection> subsetsOf(Parameter parameter) {
+        if (StatePaths.rawClassOf(parameter.type()) != Set.class
+                || !(parameter.type() instanceof ParameterizedType setType)
+                || !(setType.getActualTypeArguments()[0] instanceof Class<?> elementClass)
+                || elementClass.isAssignableFrom(Set.class)) {
+            return Optional.empty();
+        }
+        var method = domainMethod(parameter.domainNames());
+        if (method.isPresent() && listedClassOf(method.get()) != elementClass) {
+            return Optional.empty();
+        }
+        var domainName = parameter.in().or(() -> Optional.of(parameter.name()));
+        var element = new Parameter(parameter.name(), elementClass, domainName);
+        var elements = method.map(this::resultOf).orElseGet(() -> ofType(element, elementClass));
+        if (!elements.isOrdered()) {
+            throw new UnsupportedConstructException(
+                    "the subsets of a set or a filtered list",
+                    "Let the bounds return the elements as a List, such as a range.");
+        }
+        return Optional.of(Subsets.of(elements));
+    }
+
+    private static Class<?> listedClassOf(Method domainMethod) {
+        return TypeToken.of(domainMethod.getGenericReturnType())
+                .resolveType(Iterable.class.getTypeParameters()[0])
+                .getRawType();
+    }
+
     /// Returns the collection of the bounds that has the first of these names.
     Optional<SymbolicCollection> named(List<String> domainNames) {
-        for (var name : domainNames) {
-            for (var boundsRecord : boundsRecords()) {
-                boolean declaresDomain =
-                        Arrays.stream(classOf(boundsRecord).getDeclaredMethods())
-                                .anyMatch(method ->
-                                        method.getName().equals(name)
-                                                && method.getParameterCount() == 0
-                                                && Iterable.class.isAssignableFrom(
-                                                        method.getReturnType()));
-                if (declaresDomain) {
-                    return Optional.of(
-                            evaluator.call(boundsRecord, classOf(boundsRecord), name).elements());
-                }
-            }
-        }
-        return Optional.empty();
+        return domainMethod(domainNames).map(this::resultOf);
+    }
+
+    private Optional<Method> domainMethod(List<String> domainNames) {
+        return domainNames.stream()
+                .flatMap(this::boundsMethodsNamed)
+                .filter(method -> Iterable.class.isAssignableFrom(method.getReturnType()))
+                .findFirst();
+    }
+
+    private Stream<Method> boundsMethodsNamed(String name) {
+        return boundsRecords().stream()
+                .flatMap(boundsRecord -> Arrays.stream(classOf(boundsRecord).getDeclaredMethods()))
+                .filter(method -> method.getName().equals(name) && method.getParameterCount() == 0);
+    }
+
+    private SymbolicCollection resultOf(Method domainMethod) {
+        return callOnBounds(domainMethod).elements();
+    }
+
+    private Value callOnBounds(Method method) {
+        var owner =
+                boundsRecords().stream()
+                        .filter(boundsRecord -> classOf(boundsRecord) == method.getDeclaringClass())
+                        .findFirst()
+                        .orElseThrow();
+        return evaluator.call(owner, method.getDeclaringClass(), method.getName());
     }
 
     /// Returns the condition under which the bounds enable a claim; see [When].
@@ -60,17 +132,12 @@ record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout) {
         if (annotation == null) {
             return Terms.TRUE;
         }
-        var owner =
-                boundsRecords().stream()
-                        .filter(boundsRecord ->
-                                Arrays.stream(classOf(boundsRecord).getDeclaredMethods())
-                                        .anyMatch(method ->
-                                                method.getName().equals(annotation.value())
-                                                        && method.getParameterCount() == 0
-                                                        && method.getReturnType() == boolean.class))
-                        .findFirst()
-                        .orElseThrow();
-        return evaluator.call(owner, classOf(owner), annotation.value()).condition();
+        return boundsMethodsNamed(annotation.value())
+                .filter(method -> method.getReturnType() == boolean.class)
+                .findFirst()
+                .map(this::callOnBounds)
+                .orElseThrow()
+                .condition();
     }
 
     /// Returns the instances of a record for all combinations of component values.

@@ -4,6 +4,7 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
@@ -12,6 +13,7 @@ import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Model;
 
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// One instance of a refinement claim, which maps one state to its specification.
@@ -81,6 +83,13 @@ record SymbolicRefinement(Evaluator evaluator, Value claimInstance) {
             throw new UnsupportedConstructException(
                     "a specification with constraints or where conditions",
                     "State them as guards of its actions, or in its list of initial states.");
+        }
+        // The solver does not know that each subset has a number, so it could not choose one.
+        if (model.actions().stream()
+                .flatMap(action -> action.parameters().stream())
+                .anyMatch(parameter -> StatePaths.rawClassOf(parameter.type()) == Set.class)) {
+            throw new UnsupportedConstructException(
+                    "a specification with a Set parameter", "Let each action choose one element.");
         }
         return new TransitionSystem(evaluator, model, specified.field(1), layout);
     }

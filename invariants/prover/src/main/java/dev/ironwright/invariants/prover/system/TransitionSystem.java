@@ -224,20 +224,13 @@ public final class TransitionSystem {
                 .locatedAt(
                         type.record(),
                         () ->
-                                domains.instancesOf(type.record(), parameterDomains(type))
+                                domains.actionsOf(type, state.shared())
                                         .flatMap(action ->
                                                 type.isOfNoHost()
                                                         ? globalSteps(type, action, state)
                                                         : hostSteps(type, action, state))
                                         .anyMatch(successor ->
                                                 condition.apply(SymbolicState.of(successor))));
-    }
-
-    private List<SymbolicCollection> parameterDomains(ActionType type) {
-        if (type.message().isPresent() && type.shared().isPresent()) {
-            throw new UnsupportedConstructException("a receiving action with shared variables");
-        }
-        return Values.map(type.parameters(), domains::of);
     }
 
     private SymbolicCollection globalSteps(ActionType type, Value action, SymbolicState state) {
