@@ -125,12 +125,17 @@ final class Obligations {
                 () -> claim.hasLeastViolation(state));
     }
 
-    /// Shows that no initializer and no step fails. Returns the first that may, if any.
-    Optional<OpenObligation> proveErrorFree(List<Attempt> attempts) {
-        var initialization = new OpenObligation(Optional.empty(), Optional.empty());
-        if (!dischargeInitially(model, initialization, attempts, model::initializationFails)) {
-            return Optional.of(initialization);
-        }
+    /// Shows that no initializer fails. Returns the obligation if it stays open.
+    Optional<OpenObligation> proveSetupErrorFree() {
+        var obligation = new OpenObligation(Optional.empty(), Optional.empty());
+        var key = new Key(model, obligation.description());
+        return discharge(key, Set.of(), Effort.FULL, model::initializationFails)
+                ? Optional.empty()
+                : Optional.of(obligation);
+    }
+
+    /// Shows that no step fails. Returns the first that may, if any.
+    Optional<OpenObligation> proveStepsErrorFree(List<Attempt> attempts) {
         for (var stepName : system.stepNames()) {
             var obligation = new OpenObligation(Optional.empty(), Optional.of(stepName));
             if (!discharge(

@@ -299,6 +299,7 @@ final class ProofRun {
                                 + " is true.");
             }
         }
+        sentences.add("The setup is valid, and states and messages hold no mutable collections.");
         sentences.add("No integer overflows.");
         return sentences;
     }

@@ -60,6 +60,11 @@ final class ProofSearch {
     /// Returns the obligation that prevents a proof, or empty if all remaining claims and guesses
     /// are proved.
     Optional<OpenObligation> run() {
+        // An initializer that throws would otherwise be reported as a claim that fails initially.
+        return obligations.proveSetupErrorFree().or(this::proveClaims);
+    }
+
+    private Optional<OpenObligation> proveClaims() {
         while (true) {
             proveGuesses();
             var inductiveClaims = withoutImpliedClaims();
@@ -90,7 +95,7 @@ final class ProofSearch {
     }
 
     private Optional<OpenObligation> finish(List<SymbolicClaim> inductiveClaims) {
-        var openObligation = obligations.proveErrorFree(attemptsWith(inductiveClaims));
+        var openObligation = obligations.proveStepsErrorFree(attemptsWith(inductiveClaims));
         if (openObligation.isEmpty()) {
             obligations.requireConsistent(claims);
         }

@@ -144,6 +144,9 @@ class JavaSubsetTest {
                 plus(Set.copyOf(xs), a).contains(a) && !minus(Set.copyOf(xs), a).contains(a)
                 union(Set.of(a), xs).containsAll(xs) && xs.containsAll(intersection(Set.of(a), xs))
                 Collections.disjoint(difference(Set.of(a), xs), xs)
+                var s = new HashSet<>(xs); s.removeIf(x -> x > a); return s.contains(b) == (b <= a && xs.contains(b));
+                var s = new ArrayList<>(xs); s.removeAll(Set.of(a)); return s.contains(b) == (b != a && xs.contains(b));
+                var s = new HashSet<>(xs); s.retainAll(List.of(a)); return s.isEmpty() != xs.contains(a);
                 range(a, b).contains(a) == (a <= b)
                 only(List.<Figure>of(new Square(a), new Circle(b)), Circle.class).contains(new Circle(b))
                 LongStream.rangeClosed(a, a).boxed().toList().contains((long) a)
@@ -166,6 +169,8 @@ class JavaSubsetTest {
                 Optional.of(a).filter(x -> x < 1000).get() == a
                 xs.stream().map(x -> 1 % (x + 1000)).toList().size() >= 0
                 !has(xs, 1000)
+                var s = new HashSet<>(xs); s.removeIf(x -> 1 % (x + 1000) > 1); return true;
+                var s = new HashSet<>(xs); s.removeAll(List.of(1000)); return s.containsAll(xs);
                 ((Square) (Figure) (a < 1000 ? new Square(a) : new Circle(a))).side() == a
                 Collections.nCopies(a, b).size() == a
                 """);
@@ -184,6 +189,10 @@ class JavaSubsetTest {
                 sizeOfAlias() == 1
                 lambdaSeesLaterChange()
                 sum(xs) >= 0
+                var s = new HashSet<>(xs); s.removeIf(x -> s.size() > 1000); return true;
+                var s = new HashSet<>(xs); return !s.retainAll(xs);
+                new ArrayList<Integer>(a).isEmpty()
+                a++ < a
                 halfIsWhole(a)
                 (a & 1) >= 0
                 a / b >= 0

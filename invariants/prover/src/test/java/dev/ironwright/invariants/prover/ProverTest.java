@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.prover.ProofOutcome.Undecided;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -34,6 +36,33 @@ import java.util.TreeMap;
 /// Tests each outcome and option of a proof, on variations of a token ring.
 @Tag("integration")
 class ProverTest {
+    /// `NotAhead` is inductive only if the counter is known never to fall below its start.
+    private static final String COUNTER =
+            """
+            import dev.ironwright.protocols.*;
+            import java.util.*;
+
+            public class Counter implements Protocol<Counter.Bounds> {
+                static final int START = 0;
+                record Bounds(@Default("1") int nodes) {}
+                record Node(int own, int copy) {}
+
+                public Setup setup(Bounds bounds) {
+                    return new Setup().hosts(Node.class, bounds.nodes(), at -> Outcome.to(new Node(START, START)));
+                }
+                record Count() implements HostAction<Node> {
+                    public Outcome<Node> step(Node self, Local at) {
+                        return self.own > 3 ? stay() : to(new Node(self.own + 1, self.own));
+                    }
+                }
+                record Forget() implements HostAction<Node> {
+                    public Outcome<Node> step(Node self, Local at) { return to(new Node(self.own, START)); }
+                }
+                record NotAhead(At<Node> node) implements Invariant {
+                    public boolean holds() { return node.state().copy <= node.state().own; }
+                }
+            }
+            """;
 
     private static String withNodeThatKeepsToken(int index) {
         return edited(
@@ -119,6 +148,7 @@ class ProverTest {
                         "Each node may crash, and restart in a state that its crash function"
                                 + " returns, any number of times.",
                         "Packets may be dropped any number of times, unless the budget is 0.",
+                        "The setup is valid, and states and messages hold no mutable collections.",
                         "No integer overflows."),
                 prove(source).assumptions().stream()
                         .filter(it -> !it.startsWith("The bounds"))
@@ -309,5 +339,44 @@ class ProverTest {
             }
         }
         return queriesByFile;
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 1})
+    void lowerBoundOfACounterNeedsNoLemma(int start) {
+        var report = prove(edited(COUNTER, "START = 0", "START = " + start));
+        assertProved(report);
+        assertTrue(
+                report.generatedInvariants().contains("Node.own is at least " + start),
+                report::toString);
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "new Node(self.own + 1, self.own) | at.index() == 137 ? new Node(-5, -5) : new"
+                        + " Node(self.own + 1, self.own) | Forget preserves NotAhead",
+                "new Node(START, START) | new Node(START, List.of(START).get(at.index() / 137)) |"
+                        + " the setup runs without errors"
+            })
+    void errorAtAnUnsampledHostLeavesItsObligationOpen(
+            String code, String wrongCode, String obligation) {
+        var report =
+                prove(
+                        edited(COUNTER, code, wrongCode),
+                        ProofRequest.DEFAULT.withCounterexampleSearch(false));
+        var outcome = assertInstanceOf(ProofOutcome.Undecided.class, report.outcome());
+        assertEquals(obligation, outcome.obligation().orElseThrow().description());
+    }
+
+    @Tag("integration")
+    @Test
+    void boundsWithoutHostsDoNotHideACounterexample() {
+        var source = edited(COUNTER, "new Node(START, START)", "new Node(0, at.index())");
+        var outcome = assertInstanceOf(ProofOutcome.Violated.class, prove(source).outcome());
+        assertInstanceOf(Verdict.Violated.class, outcome.search().verdict());
     }
 }

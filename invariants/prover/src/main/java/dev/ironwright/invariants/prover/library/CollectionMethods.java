@@ -184,6 +184,13 @@ final class CollectionMethods {
         return switch (call.signature()) {
             case "add/1" -> collection.plus(call.argument(0));
             case "remove/1" -> collection.minus(call.argument(0));
+            case "removeAll/1" ->
+                    collection.filter(element -> Terms.not(call.collection(0).contains(element)));
+            case "removeIf/1" ->
+                    collection
+                            .filter(element -> Terms.not(call.predicate(0).test(element)))
+                            .evaluated();
+            case "retainAll/1" -> collection.filter(call.collection(0)::contains);
             case "addAll/1" ->
                     collection.isSet()
                             ? collection.concat(call.collection(0)).toSet()

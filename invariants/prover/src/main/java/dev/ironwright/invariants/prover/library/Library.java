@@ -26,6 +26,7 @@ import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Setup;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +53,10 @@ public final class Library {
         }
         if (type == Setup.class && arguments.isEmpty()) {
             return new Opaque(Layout.EMPTY);
+        }
+        if ((Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
+                && arguments.stream().anyMatch(Scalar.class::isInstance)) {
+            throw new UnsupportedConstructException("an initial capacity", "Omit the argument.");
         }
         if (type == HashMap.class || type == LinkedHashMap.class) {
             return MapMethods.construct(arguments);

@@ -22,10 +22,7 @@ final class MapMethods {
     }
 
     private static Value copyOf(List<Value> arguments) {
-        if (arguments.size() > 1) {
-            throw new UnsupportedConstructException(
-                    "a map with a load factor", "Omit the arguments.");
-        }
+        assert arguments.size() == 1;
         return SymbolicMap.of(arguments.getFirst());
     }
 

@@ -17,7 +17,18 @@ import javax.lang.model.element.Element;
 /// Decides when the objects in local variables can be treated as values.
 record LocalVariables(SourceIndex sources) {
     private static final Set<String> MUTATING_METHODS =
-            Set.of("add", "addAll", "remove", "set", "put", "putAll", "putIfAbsent", "merge");
+            Set.of(
+                    "add",
+                    "addAll",
+                    "remove",
+                    "removeAll",
+                    "removeIf",
+                    "retainAll",
+                    "set",
+                    "put",
+                    "putAll",
+                    "putIfAbsent",
+                    "merge");
     private static final Set<String> READING_METHODS =
             Set.of(
                     "size",

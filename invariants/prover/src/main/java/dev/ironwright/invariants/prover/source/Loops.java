@@ -148,8 +148,9 @@ record Loops(SourceIndex sources, Statements statements) {
             if (!constantBindings.areUnchangedIn(finalBindings)) {
                 throw new UnsupportedConstructException(
                         "a loop of unknown length whose iterations depend on each other",
-                        "Only search, count, set a flag or add to a new collection, or use filter,"
-                                + " map or mapOf from Values.");
+                        "Only search, count, set a flag, add to a new collection or put with the"
+                                + " loop variable as the key, or use filter, map or mapOf from"
+                                + " Values.");
             }
             return Marker.NEXT_ITERATION;
         };

@@ -26,6 +26,9 @@ record Operators(SourceIndex sources) {
             case LOGICAL_COMPLEMENT -> Value.of(Terms.not(operand.condition()));
             case UNARY_MINUS -> Value.of(NumberMethods.negate(operand.term()));
             case UNARY_PLUS -> operand;
+            case PREFIX_INCREMENT, POSTFIX_INCREMENT, PREFIX_DECREMENT, POSTFIX_DECREMENT ->
+                    throw new UnsupportedConstructException(
+                            "++ or -- inside an expression", "Make it a statement of its own.");
             default -> throw unsupported(expression);
         };
     }

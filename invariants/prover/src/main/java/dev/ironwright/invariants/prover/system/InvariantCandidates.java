@@ -30,6 +30,12 @@ import java.util.function.Function;
 
 /// Lists the invariants that `induct` assumes about types, and that a proof has to establish.
 public final class InvariantCandidates {
+    private static final Set<Class<?>> INTEGER_CLASSES =
+            Set.of(int.class, long.class, Integer.class, Long.class);
+
+    /// Stand in for the domains that `induct` derives, which inferred lemmas never repeat.
+    private static final List<Integer> LOWER_BOUNDS = List.of(1, 0, -1);
+
     private final TransitionSystem system;
     private final List<List<GuessedInvariant>> candidateGroups = new ArrayList<>();
 
@@ -178,7 +184,13 @@ public final class InvariantCandidates {
                                     .allMatch(
                                             SymbolicCollection.constantsOf(valueClass)::contains));
         } else {
-            addForDomain(path, domainNames, values);
+            var alternatives = new ArrayList<GuessedInvariant>();
+            guessDomain(path, domainNames, values).ifPresent(alternatives::add);
+            if (INTEGER_CLASSES.contains(valueClass)) {
+                LOWER_BOUNDS.forEach(
+                        least -> alternatives.add(guessLowerBound(path, least, values)));
+            }
+            candidateGroups.add(alternatives);
             if (valueClass.isRecord()) {
                 addForComponents(Records.components(valueClass), path, values);
             }
@@ -221,7 +233,15 @@ public final class InvariantCandidates {
         }
     }
 
-    private void addForDomain(
+    private static GuessedInvariant guessLowerBound(
+            String path, int least, Function<SymbolicState, SymbolicCollection> numbers) {
+        SymbolicCollection.Condition isInRange =
+                number -> Terms.atMost(Term.number(least), number.term());
+        return guess(
+                path, "is at least " + least, state -> numbers.apply(state).allMatch(isInRange));
+    }
+
+    private Optional<GuessedInvariant> guessDomain(
             String path,
             List<String> domainNames,
             Function<SymbolicState, SymbolicCollection> values) {
@@ -239,10 +259,11 @@ public final class InvariantCandidates {
                                                                         widened(member),
                                                                         widened(value))));
                 Failures.ignored(() -> isInDomain.apply(system.arbitraryState("", Map.of())));
-                add(path, "is in its domain", isInDomain);
+                return Optional.of(guess(path, "is in its domain", isInDomain));
             }
+            return Optional.empty();
         } catch (UnsupportedConstructException _) {
-            return;
+            return Optional.empty();
         }
     }
 
@@ -277,13 +298,16 @@ public final class InvariantCandidates {
     }
 
     private void add(String path, String predicateText, Function<SymbolicState, Term> condition) {
-        candidateGroups.add(
-                List.of(
-                        new GuessedInvariant(
-                                UnknownValues.readable(path) + " " + predicateText,
-                                path,
-                                Optional.empty(),
-                                condition)));
+        candidateGroups.add(List.of(guess(path, predicateText, condition)));
+    }
+
+    private static GuessedInvariant guess(
+            String path, String predicateText, Function<SymbolicState, Term> condition) {
+        return new GuessedInvariant(
+                UnknownValues.readable(path) + " " + predicateText,
+                path,
+                Optional.empty(),
+                condition);
     }
 
     private static Function<SymbolicState, SymbolicCollection> fieldOf(

@@ -231,7 +231,12 @@ public final class ModelSizes {
         base.boundValues.forEach((name, value) -> settings.put(name, BoundsType.setting(value)));
         settings.putAll(changedSettings);
         try {
-            return Stream.of(changedSettings.isEmpty() ? base : instantiate(settings));
+            return changedSettings.isEmpty()
+                    ? Stream.of(base)
+                    : Stream.of(instantiate(settings))
+                            .filter(sized ->
+                                    !sized.instance.hosts().isEmpty()
+                                            || !sized.instance.setup().shared().isEmpty());
         } catch (RuntimeException _) {
             return Stream.empty(); // The model's own code rejects these bounds.
         }
