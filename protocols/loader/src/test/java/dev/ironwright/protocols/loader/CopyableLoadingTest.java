@@ -202,6 +202,10 @@ class CopyableLoadingTest {
                         .message()
                         .startsWith(
                                 "R.count has type int, but with is given a value of type String"));
+        var messages = errors.stream().map(Diagnostic::message).toList().toString();
+        assertTrue(messages.contains("R.count has type int, but with is given null;"), messages);
+        assertTrue(messages.contains("a value that may have another type"), messages);
+        assertFalse(messages.contains("capture#"), messages);
     }
 
     @Test

@@ -114,12 +114,12 @@ public final class CopyArgumentCheck implements TaskListener {
         var valuePath = new TreePath(callPath, call.getArguments().getLast());
         if (!new Assignability(trees, task.getTypes()).isAssignable(valuePath, componentType)) {
             report(
-                    "%s.%s has type %s, but with is given a value of type %s; pass a value of the component's type"
+                    "%s.%s has type %s, but with is given %s; pass a value of the component's type"
                             .formatted(
                                     record.getSimpleName(),
                                     component.get().getSimpleName(),
                                     componentType,
-                                    trees.getTypeMirror(valuePath)),
+                                    describeValueOf(trees.getTypeMirror(valuePath))),
                     valuePath,
                     trees);
         } else if (isOptional(componentType) && hasNullBranch(valuePath.getLeaf())) {
@@ -129,6 +129,17 @@ public final class CopyArgumentCheck implements TaskListener {
                     valuePath,
                     trees);
         }
+    }
+
+    /// Omits the types that javac infers for mixed values, which cannot be written in Java.
+    private static String describeValueOf(TypeMirror type) {
+        if (type.getKind() == TypeKind.NULL) {
+            return "null";
+        }
+        var name = type.toString();
+        return name.contains("capture#") || name.contains("&")
+                ? "a value that may have another type"
+                : "a value of type " + name;
     }
 
     private static boolean isOptional(TypeMirror type) {
