@@ -85,8 +85,8 @@ final class SymmetryStrategy {
         if (requestedPlan.order() != Order.BREADTH_FIRST) {
             return "Symmetry reduction requires breadth-first search.";
         }
-        return "Symmetry reduction is disabled by --symmetry off, or by --exact, --from, --cluster"
-                + " or checkpoints.";
+        return "Symmetry reduction is disabled by --symmetry off, or by --exact, --from, --cluster,"
+                + " checkpoints or the liveness command.";
     }
 
     private boolean declaresSymmetry() {
