@@ -3,7 +3,12 @@ package dev.ironwright.invariants.report;
 import dev.ironwright.explorer.Coverage.ActionCoverage;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.LeadsTo;
+import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Component;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,14 +37,36 @@ public final class CheckWarnings {
         NOT_REACHED,
         EQUAL_PACKETS,
         REPEATED_SETTING,
-        UNKNOWN_HOST
+        UNKNOWN_HOST,
+        ABSENT_PACKET
     }
 
     /// Returns all warnings about a check.
     public static List<Warning> of(Report report) {
         var warnings = new ArrayList<>(vacuityWarnings(report));
         warnings.addAll(setupAndPacketWarnings(report));
+        report.instance().model().claims().stream()
+                .filter(CheckWarnings::appliesToAbsentPackets)
+                .map(CheckWarnings::absentPacketWarning)
+                .forEach(warnings::add);
         return warnings;
+    }
+
+    /// Only the premise of a liveness claim requires its packets to be in the network.
+    private static boolean appliesToAbsentPackets(ClaimType claim) {
+        return claim.is(Temporal.class)
+                && !claim.is(LeadsTo.class)
+                && !claim.is(Chain.class)
+                && claim.components().stream().anyMatch(Component.Packets.class::isInstance);
+    }
+
+    private static Warning absentPacketWarning(ClaimType claim) {
+        var text =
+                claim.name()
+                        + " treats each Packet<…> as a constant, even in behaviours that never send"
+                        + " it. Use Packets<…> to read the network, or LeadsTo for a packet in"
+                        + " flight";
+        return new Warning(Kind.ABSENT_PACKET, claim.name(), text);
     }
 
     /// Returns warnings about settings that the model specifies twice, ids of nonexistent
