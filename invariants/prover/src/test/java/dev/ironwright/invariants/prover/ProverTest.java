@@ -374,6 +374,17 @@ class ProverTest {
 
     @Tag("integration")
     @Test
+    void upperBoundOfACounterNeedsNoLemma() {
+        var source = edited(COUNTER, "self.own > 3", "self.own >= at.role().size()");
+        var report = prove(edited(source, "(self.own, START)", "(at.role().size(), self.own)"));
+        assertProved(report);
+        assertTrue(
+                report.generatedInvariants().contains("Node.own is at most nodes"),
+                report::toString);
+    }
+
+    @Tag("integration")
+    @Test
     void boundsWithoutHostsDoNotHideACounterexample() {
         var source = edited(COUNTER, "new Node(START, START)", "new Node(0, at.index())");
         var outcome = assertInstanceOf(ProofOutcome.Violated.class, prove(source).outcome());

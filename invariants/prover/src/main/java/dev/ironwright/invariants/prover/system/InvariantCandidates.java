@@ -26,15 +26,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Lists the invariants that `induct` assumes about types, and that a proof has to establish.
 public final class InvariantCandidates {
     private static final Set<Class<?>> INTEGER_CLASSES =
             Set.of(int.class, long.class, Integer.class, Long.class);
-
-    /// Stand in for the domains that `induct` derives, which inferred lemmas never repeat.
-    private static final List<Integer> LOWER_BOUNDS = List.of(1, 0, -1);
+    private static final List<Integer> LOWER_ENDS = List.of(1, 0, -1);
 
     private final TransitionSystem system;
     private final List<List<GuessedInvariant>> candidateGroups = new ArrayList<>();
@@ -184,13 +184,12 @@ public final class InvariantCandidates {
                                     .allMatch(
                                             SymbolicCollection.constantsOf(valueClass)::contains));
         } else {
-            var alternatives = new ArrayList<GuessedInvariant>();
-            guessDomain(path, domainNames, values).ifPresent(alternatives::add);
+            var domainGuess = guessDomain(path, domainNames, values).stream().toList();
             if (INTEGER_CLASSES.contains(valueClass)) {
-                LOWER_BOUNDS.forEach(
-                        least -> alternatives.add(guessLowerBound(path, least, values)));
+                addForIntegers(path, domainGuess, values);
+            } else {
+                candidateGroups.add(domainGuess);
             }
-            candidateGroups.add(alternatives);
             if (valueClass.isRecord()) {
                 addForComponents(Records.components(valueClass), path, values);
             }
@@ -233,12 +232,37 @@ public final class InvariantCandidates {
         }
     }
 
-    private static GuessedInvariant guessLowerBound(
-            String path, int least, Function<SymbolicState, SymbolicCollection> numbers) {
-        SymbolicCollection.Condition isInRange =
-                number -> Terms.atMost(Term.number(least), number.term());
-        return guess(
-                path, "is at least " + least, state -> numbers.apply(state).allMatch(isInRange));
+    /// Guesses the ends of the range that `induct` derives, which inferred lemmas never repeat.
+    private void addForIntegers(
+            String path,
+            List<GuessedInvariant> domainGuess,
+            Function<SymbolicState, SymbolicCollection> numbers) {
+        BiFunction<String, UnaryOperator<Term>, GuessedInvariant> forAll =
+                (text, test) ->
+                        guess(
+                                path,
+                                text,
+                                state ->
+                                        numbers.apply(state).allMatch(it -> test.apply(it.term())));
+        var lowerEnds = new ArrayList<>(domainGuess);
+        for (int least : LOWER_ENDS) {
+            lowerEnds.add(
+                    forAll.apply(
+                            "is at least " + least, it -> Terms.atMost(Term.number(least), it)));
+        }
+        candidateGroups.add(lowerEnds);
+        if (domainGuess.isEmpty()) {
+            var upperEnds = new ArrayList<GuessedInvariant>();
+            system.domains()
+                    .integerBounds()
+                    .forEach((name, bound) -> {
+                        upperEnds.add(
+                                forAll.apply("is below " + name, it -> Terms.less(it, bound)));
+                        upperEnds.add(
+                                forAll.apply("is at most " + name, it -> Terms.atMost(it, bound)));
+                    });
+            candidateGroups.add(upperEnds);
+        }
     }
 
     private Optional<GuessedInvariant> guessDomain(

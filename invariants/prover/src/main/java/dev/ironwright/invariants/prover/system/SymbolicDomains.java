@@ -24,7 +24,9 @@ import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -177,6 +179,20 @@ record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout) {
                 .findFirst()
                 .map(Role::hosts)
                 .orElseGet(layout::hosts);
+    }
+
+    /// Returns the bounds of type `int` or `long` by name, in declaration order.
+    Map<String, Term> integerBounds() {
+        var termsByName = new LinkedHashMap<String, Term>();
+        for (var boundsRecord : boundsRecords()) {
+            var components = Records.components(classOf(boundsRecord));
+            for (int i = 0; i < components.size(); i++) {
+                if (boundsRecord.field(i) instanceof Value.Scalar scalar && scalar.isInteger()) {
+                    termsByName.put(components.get(i).getName(), scalar.term());
+                }
+            }
+        }
+        return termsByName;
     }
 
     /// Returns the bounds, followed by their record of parameters if they have one.
