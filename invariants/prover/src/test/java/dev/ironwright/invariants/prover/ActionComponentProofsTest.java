@@ -210,6 +210,21 @@ class ActionComponentProofsTest {
     }
 
     @Test
+    void subsetOfAnEnumHasAtMostAllConstants() {
+        var source =
+                withMembers(
+                        REGISTRY,
+                        """
+                        enum Colour { RED, GREEN, BLUE }
+                        record Paint(Set<Colour> colours) implements HostAction<Node> {
+                            public Outcome<Node> step(Node self, Local at) { return to(new Node(colours.size() > 3)); }
+                        }
+                        """);
+        assertProved(prove(source));
+        assertEquals("Paint preserves Registered", openObligationOf(edited(source, "> 3", "> 2")));
+    }
+
+    @Test
     void claimOverSubsetsIsRejected() {
         var claim =
                 """

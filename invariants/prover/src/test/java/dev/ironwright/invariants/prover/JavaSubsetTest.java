@@ -177,6 +177,13 @@ class JavaSubsetTest {
     }
 
     @Test
+    void firstMatchWithADefaultIsRejectedForItsOrder() {
+        assertResults(
+                "not supported: a value that depends on the order",
+                "xs.stream().filter(x -> x > 1).findFirst().orElse(2) > 1");
+    }
+
+    @Test
     void constructsWhoseMeaningIsNotModelledAreUnsupported() {
         assertResults(
                 "not supported",

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.prover.value;
 import com.google.common.math.LongMath;
 
 import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
 
 import java.util.List;
 import java.util.Map;
@@ -33,9 +34,18 @@ public final class Subsets {
     }
 
     private static SymbolicCollection select(SymbolicCollection list, Term bits) {
-        return SymbolicCollection.indices(list.size())
-                .filter(position -> Term.function(HAS_BIT, true, List.of(bits, position.term())))
-                .map(position -> list.elementAt(position.term()))
-                .toSet();
+        var subset =
+                SymbolicCollection.indices(list.size())
+                        .filter(position ->
+                                Term.function(HAS_BIT, true, List.of(bits, position.term())))
+                        .map(position -> list.elementAt(position.term()))
+                        .toSet();
+        // The minimum changes no count, but the axioms limit only the sizes of sets of hosts.
+        SymbolicCollection.Query limitedCount =
+                condition -> {
+                    var count = subset.count(condition);
+                    return Terms.conditional(Terms.less(list.size(), count), list.size(), count);
+                };
+        return SymbolicCollection.unorderedListOf(subset::anyMatch, limitedCount).asDistinctSet();
     }
 }

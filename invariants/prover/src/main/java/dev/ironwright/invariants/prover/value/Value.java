@@ -164,6 +164,9 @@ public sealed interface Value
 
     /// Returns the exception for an operation that is not modelled for this kind of value.
     default UnsupportedConstructException unsupportedUse() {
+        if (this instanceof Choice(var _, var ifTrue, var ifFalse)) {
+            return (ifFalse instanceof AnyOf ? ifFalse : ifTrue).unsupportedUse();
+        }
         if (this instanceof AnyOf) {
             return new UnsupportedConstructException(
                     "a value that depends on the order of a collection",
