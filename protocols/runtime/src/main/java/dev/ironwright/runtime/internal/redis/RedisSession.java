@@ -24,6 +24,7 @@ final class RedisSession {
     private long queuedBytes;
     private boolean isInTransaction;
     private boolean mustAbort;
+    private boolean followsWatch;
     private boolean isOtherDatabaseSelected;
 
     RedisSession(ReplyWriter replies, ClusterRequests cluster) {
@@ -42,7 +43,7 @@ final class RedisSession {
     void handle(RedisCommand command, @Nullable String temporaryError) {
         var error = command.validate();
         if (error != null) {
-            mustAbort |= command.name().equals("watch");
+            followsWatch |= command.name().equals("watch");
             reject(error);
             return;
         }
@@ -61,7 +62,7 @@ final class RedisSession {
                 }
             }
             case "unwatch" -> {
-                mustAbort &= isInTransaction;
+                followsWatch &= isInTransaction;
                 submit(command, temporaryError);
             }
             default -> submit(command, temporaryError);
@@ -91,7 +92,7 @@ final class RedisSession {
         } else if (queuedBytes + command.sizeInBytes() > MAX_TRANSACTION_BYTES) {
             reject("ERR the transaction exceeds 16 MiB; split it");
         } else {
-            if (!mustAbort) {
+            if (!mustAbort && !followsWatch) {
                 queuedCommands.add(command);
                 queuedBytes += command.sizeInBytes();
             }
@@ -106,6 +107,10 @@ final class RedisSession {
         }
         if (!isCommit) {
             replies.ok();
+        } else if (followsWatch) {
+            replies.error(
+                    "EXECABORT Transaction discarded because it follows a rejected WATCH on this"
+                            + " connection.");
         } else if (mustAbort) {
             replies.error("EXECABORT Transaction discarded because of previous errors.");
         } else {
@@ -113,6 +118,7 @@ final class RedisSession {
         }
         isInTransaction = false;
         mustAbort = false;
+        followsWatch = false;
         clearQueue();
     }
 

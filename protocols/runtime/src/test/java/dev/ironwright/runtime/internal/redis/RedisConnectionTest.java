@@ -212,7 +212,7 @@ final class RedisConnectionTest {
                 "-.*",
                 ".OK",
                 ".QUEUED",
-                ABORTED);
+                ABORTED + "rejected WATCH.*");
         assertReplies(
                 send(channel, "WATCH a\nUNWATCH\nMULTI\nEXEC\n"), "-.*", ".OK", ".OK", "\\*0");
     }
