@@ -45,7 +45,7 @@ public sealed interface Step {
         default String words() {
             return switch (this) {
                 case Drop _ -> "the network drops";
-                case Duplicate _ -> "the network doubles";
+                case Duplicate _ -> "the network duplicates";
                 case Crash(var host) -> host + " crashes";
                 case Restart(var host) -> host + " restarts";
                 case Partition(var groups) when groups.size() == 1 ->

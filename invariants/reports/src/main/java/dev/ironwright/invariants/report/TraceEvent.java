@@ -63,7 +63,7 @@ public sealed interface TraceEvent {
                 case "tick" -> "the clock of " + affectedValue + " ticks";
                 case "partition" -> "a partition into " + affectedValue;
                 case "heal" -> "the partition heals";
-                case "duplicate" -> "the network doubles " + affectedValue;
+                case "duplicate" -> "the network duplicates " + affectedValue;
                 default -> eventKind + " " + affectedValue;
             };
         }
