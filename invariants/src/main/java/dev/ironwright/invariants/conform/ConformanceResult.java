@@ -23,6 +23,7 @@ public sealed interface ConformanceResult {
     /// @param sampledClaims the claims that were checked on only some steps
     /// @param unloggedHosts the hosts without a log, except a service's clients
     /// @param hasGuesses whether the search chose among several events that fit a line
+    /// @param skewMillis the most by which the execution contradicts the times in partial logs
     record CheckCoverage(
             int hostCount,
             long acceptedStepCount,
@@ -32,7 +33,8 @@ public sealed interface ConformanceResult {
             Map<String, String> skippedClaims,
             List<String> sampledClaims,
             List<HostId> unloggedHosts,
-            boolean hasGuesses) {
+            boolean hasGuesses,
+            long skewMillis) {
 
         private String qualifications(boolean isViolation) {
             var text =
@@ -62,6 +64,14 @@ public sealed interface ConformanceResult {
                         + " several fitting executions.";
             }
             return text + (hostCount > 1 ? " Claims were checked on one interleaving." : "");
+        }
+
+        /// Reordering can make a faulty run fit, as when it separates two critical sections.
+        private String skewWarning() {
+            return skewMillis == 0
+                    ? ""
+                    : " The fitting execution contradicts the timestamps by up to %s ms; if they are more accurate than that, it is not the real run."
+                            .formatted(skewMillis);
         }
 
         /// Returns the claims that timed out and were skipped from then on.
@@ -97,7 +107,7 @@ public sealed interface ConformanceResult {
     /// Returns the sentences that qualify the verdict, each with a leading space.
     default String qualifications() {
         return switch (this) {
-            case Conforms _ -> coverage().qualifications(false);
+            case Conforms _ -> coverage().qualifications(false) + coverage().skewWarning();
             case ClaimViolated _ -> coverage().qualifications(true);
             case StepMismatch _, Inconclusive _ -> "";
         };

@@ -124,6 +124,7 @@ final class LogEntryDecoder {
         return new LogEntry(
                 location,
                 timestampMillis,
+                line.has("time"),
                 kind,
                 type,
                 actions,
@@ -161,8 +162,8 @@ final class LogEntryDecoder {
                 || Stream.of("action", "parameters", "received", "sent", "changed")
                         .anyMatch(line::has)) {
             throw new IllegalArgumentException(
-                    "expected a step with \"action\", a start with \"state\", or only a \"kept\""
-                            + " packet, but found the keys "
+                    "expected a step with \"action\", a start with \"state\" and no packets, or"
+                            + " only a \"kept\" packet, but found the keys "
                             + InputText.excerpt(line.keySet()));
         }
         return line.has("kept") ? LogEntry.Kind.KEPT : LogEntry.Kind.START;

@@ -349,7 +349,10 @@ public final class LogReplayer {
                             Sets.union(log.excluded, Set.copyOf(candidates)).immutableCopy(),
                             undoLog));
         }
-        if (alternatives.size() > 1 || match.needsUnloggedPacket()) {
+        // Postponing the receipt of a known packet changes the interleaving, but no value.
+        if (candidates.size() > 1
+                || (alternatives.size() > 1 && !log.pendingLine().hasExactPacket())
+                || match.needsUnloggedPacket()) {
             execution.recordGuess();
         }
         backtracker.choose(execution.lineCount(), alternatives.iterator());

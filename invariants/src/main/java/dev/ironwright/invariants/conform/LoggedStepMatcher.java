@@ -127,6 +127,12 @@ final class LoggedStepMatcher {
                 + (line.omitsParameters()
                         ? ". Omitted parameters range only over the bounds; if the host used other"
                                 + " values, log \"parameters\" or widen the bounds with --set"
+                        : "")
+                + (line.hasAction(Receive.class)
+                                && !line.hasExactPacket()
+                                && network.hasExhaustedBudget()
+                        ? ". Earlier lines used up the model's duplicates or drops; if the run had"
+                                + " more, raise that budget"
                         : "");
     }
 

@@ -43,6 +43,7 @@ final class ReplayedExecution {
     private final Deque<ReplayedStep> recentSteps = new ArrayDeque<>();
     private KnownHosts knownHosts;
     private boolean hasGuesses;
+    private Timing timing = new Timing(0, 0);
     private Progress progress = new Progress(0, 0, 0, "", true, List.of());
     private Optional<ConformanceResult.ClaimViolated> violation = Optional.empty();
 
@@ -55,6 +56,14 @@ final class ReplayedExecution {
             String location,
             boolean isChecked,
             List<Candidate.Restart> restarts) {}
+
+    /// @param skewMillis the most by which a line's timestamp precedes that of an earlier line
+    private record Timing(long latestMillis, long skewMillis) {
+        Timing after(long millis) {
+            return new Timing(
+                    Math.max(latestMillis, millis), Math.max(skewMillis, latestMillis - millis));
+        }
+    }
 
     ReplayedExecution(
             Instance instance,
@@ -136,6 +145,11 @@ final class ReplayedExecution {
         var line = log.pendingLine();
         var oldHostState = state.hostState(log.hostIndex);
         log.advance(candidate, oldHostState, undoLog);
+        if (line.hasOwnTimestamp()) {
+            var oldTiming = timing;
+            undoLog.add(() -> timing = oldTiming);
+            timing = timing.after(line.timestampMillis());
+        }
         try {
             prepare(log, line, candidate);
         } catch (IllegalArgumentException e) {
@@ -302,6 +316,9 @@ final class ReplayedExecution {
                 .forEach(log ->
                         log.truncatedLines()
                                 .forEach(it -> notCompared.add("the truncated line " + it)));
+        // Complete logs determine which step precedes which, whatever their timestamps.
+        boolean isPartial =
+                hasGuesses || logs.values().stream().anyMatch(it -> !it.omittedKeys.isEmpty());
         return new CheckCoverage(
                 logs.size(),
                 progress.steps,
@@ -313,6 +330,7 @@ final class ReplayedExecution {
                 instance.hosts().stream()
                         .filter(it -> !logs.containsKey(it) && !KnownHosts.isClient(instance, it))
                         .toList(),
-                hasGuesses);
+                hasGuesses,
+                isPartial ? timing.skewMillis : 0);
     }
 }

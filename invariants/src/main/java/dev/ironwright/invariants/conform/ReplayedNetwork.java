@@ -144,6 +144,12 @@ final class ReplayedNetwork {
         return deliveries;
     }
 
+    /// Returns whether the model allows duplicates or drops, but the replay has used them up.
+    boolean hasExhaustedBudget() {
+        return (kind.consumes() && setup.faults().duplicates() > 0 && duplicatesLeft == 0)
+                || (setup.faults().drops() > 0 && dropsLeft == 0);
+    }
+
     /// Explains why a packet has no delivery.
     String whyUndeliverable(Packet<?> packet) {
         if (contains(packet)) {

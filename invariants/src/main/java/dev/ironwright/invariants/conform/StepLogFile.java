@@ -73,7 +73,8 @@ final class StepLogFile implements Closeable {
             if (line == null) {
                 pendingErrorMessage =
                         currentLocation()
-                                + ": malformed log entry; expected a JSON object, but found "
+                                + ": malformed log entry; expected one JSON object on each line,"
+                                + " but found "
                                 + InputText.excerpt(text);
                 truncatedLines.add(currentLocation());
                 if (!isTruncated(text)) {

@@ -77,7 +77,7 @@ class ClaimSamplerTest {
         skipped.put("Other", "unbounded domain");
         var coverage =
                 new ConformanceResult.CheckCoverage(
-                        1, 1, 0, 1, List.of(), skipped, List.of(), List.of(), false);
+                        1, 1, 0, 1, List.of(), skipped, List.of(), List.of(), false, 0);
         assertEquals(List.of("Heavy", "Light"), coverage.timedOutClaimNames());
         skipped.clear();
         assertTrue(claims.check(Optional.empty(), state, knownHosts, false).isEmpty());

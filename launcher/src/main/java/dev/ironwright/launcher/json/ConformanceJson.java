@@ -27,6 +27,7 @@ public record ConformanceJson(
         List<String> sampledClaims,
         List<String> unloggedHosts,
         boolean guessed,
+        long skewMillis,
         List<String> candidates,
         @Nullable String reason,
         @SerializedName("place") @Nullable String location,
@@ -57,6 +58,7 @@ public record ConformanceJson(
                 replayStatistics.sampledClaims(),
                 replayStatistics.unloggedHosts().stream().map(HostId::toString).toList(),
                 replayStatistics.hasGuesses(),
+                replayStatistics.skewMillis(),
                 result.mismatch().map(ConformanceResult.StepMismatch::candidates).orElse(List.of()),
                 result instanceof ConformanceResult.Inconclusive inconclusive
                         ? inconclusive.reason()

@@ -153,6 +153,33 @@ class HandwrittenLogsTest {
     }
 
     @Test
+    void agreementReportsHowFarItContradictsTheTimestamps() throws IOException {
+        log(0, "'time':1000,'action':'Give','parameters':['host1',1]");
+        log(1, "'time':1010,'action':'Take'");
+        log(1, "'action':'Give','parameters':['host0',1]");
+        log(0, "'action':'Take'");
+        assertFalse(expect(0, "Agrees").contains("timestamps"));
+        log(2, "'time':1020,'action':'Take'");
+        log(0, "'time':1050,'action':'Give','parameters':['host2',1]");
+        expect(0, "contradicts the timestamps by up to 30 ms");
+        expect(0, "\"skewMillis\":30", "--format", "json");
+    }
+
+    @Test
+    void loggedDuplicateIsNoGuessAndAnExhaustedBudgetIsNamed() throws IOException {
+        Files.writeString(
+                folder.resolve("Bank.java"), BANK.replace("Faults()", "Faults().duplicates(1)"));
+        var take = "'action':'Take','received':{'host':'host0','message':{'#':'Pay','amount':1}}";
+        log(0, "'time':1,'action':'Give','parameters':['host1',1]");
+        log(1, "'time':2," + take);
+        log(1, "'time':3," + take);
+        log(0, "'time':4,'action':'Give','parameters':['host2',1]");
+        expect(0, "Claims were checked on one interleaving.");
+        log(1, "'time':5,'action':'Take'");
+        expect(17, "used up the model's duplicates or drops");
+    }
+
+    @Test
     void verdictsMentionGuesses() throws IOException {
         log(0, "'action':'Give'");
         log(1, "'action':'Take'");
