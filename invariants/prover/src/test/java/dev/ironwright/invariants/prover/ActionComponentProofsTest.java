@@ -2,6 +2,7 @@ package dev.ironwright.invariants.prover;
 
 import static dev.ironwright.invariants.prover.TestModels.assertProved;
 import static dev.ironwright.invariants.prover.TestModels.edited;
+import static dev.ironwright.invariants.prover.TestModels.openObligationOf;
 import static dev.ironwright.invariants.prover.TestModels.prove;
 import static dev.ironwright.invariants.prover.TestModels.withMembers;
 
@@ -137,14 +138,6 @@ class ActionComponentProofsTest {
                 }
             }
             """;
-
-    private static String openObligationOf(String source) {
-        var report = prove(source, ProofRequest.DEFAULT.withCounterexampleSearch(false));
-        return assertInstanceOf(ProofOutcome.Undecided.class, report.outcome())
-                .obligation()
-                .orElseThrow()
-                .description();
-    }
 
     private static String unsupportedConstructOf(String source) {
         return assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome())

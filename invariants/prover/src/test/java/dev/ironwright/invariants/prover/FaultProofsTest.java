@@ -3,6 +3,7 @@ package dev.ironwright.invariants.prover;
 import static dev.ironwright.invariants.prover.TestModels.TOKEN_RING;
 import static dev.ironwright.invariants.prover.TestModels.assertProved;
 import static dev.ironwright.invariants.prover.TestModels.edited;
+import static dev.ironwright.invariants.prover.TestModels.openObligationOf;
 import static dev.ironwright.invariants.prover.TestModels.prove;
 import static dev.ironwright.invariants.prover.TestModels.withMembers;
 
@@ -71,14 +72,6 @@ class FaultProofsTest {
                 public boolean holds() { return !tokens.isEmpty() || nodes.states().anyMatch(n -> n.holds); }
             }
             """;
-
-    private static String openObligationOf(String source) {
-        var report = prove(source, ProofRequest.DEFAULT.withCounterexampleSearch(false));
-        return assertInstanceOf(ProofOutcome.Undecided.class, report.outcome())
-                .obligation()
-                .orElseThrow()
-                .description();
-    }
 
     private static String ringWith(String faults) {
         return edited(

@@ -364,12 +364,7 @@ class ProverTest {
             })
     void errorAtAnUnsampledHostLeavesItsObligationOpen(
             String code, String wrongCode, String obligation) {
-        var report =
-                prove(
-                        edited(COUNTER, code, wrongCode),
-                        ProofRequest.DEFAULT.withCounterexampleSearch(false));
-        var outcome = assertInstanceOf(ProofOutcome.Undecided.class, report.outcome());
-        assertEquals(obligation, outcome.obligation().orElseThrow().description());
+        assertEquals(obligation, TestModels.openObligationOf(edited(COUNTER, code, wrongCode)));
     }
 
     @Tag("integration")

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.prover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
@@ -85,6 +86,15 @@ final class TestModels {
 
     static ProofReport prove(String source) {
         return prove(source, ProofRequest.DEFAULT);
+    }
+
+    /// Returns the obligation that the solver leaves open, without seeking a counterexample.
+    static String openObligationOf(String source) {
+        var report = prove(source, ProofRequest.DEFAULT.withCounterexampleSearch(false));
+        return assertInstanceOf(ProofOutcome.Undecided.class, report.outcome())
+                .obligation()
+                .orElseThrow()
+                .description();
     }
 
     static void assertProved(ProofReport report) {
