@@ -136,11 +136,14 @@ class ProofWindowTest {
     void oneButtonInfersAndProvesLemmasOfWhichTheSelectedAreInserted() throws IOException {
         var source =
                 TURNSTILE
-                        .replace("Gate(int visitors)", "Gate(int visitors, int tickets, int coins)")
-                        .replace("Gate(0)", "Gate(0, 0, 0)")
+                        .replace(
+                                "Gate(int visitors)",
+                                "Gate(int visitors, boolean open, boolean lit, boolean paid)")
+                        .replace("Gate(0)", "Gate(0, false, false, false)")
                         .replace(
                                 "self.visitors + 1",
-                                "self.tickets + 1, self.coins + 1, self.coins + 1");
+                                "self.open == self.lit && self.lit == self.paid ? self.visitors + 1"
+                                        + " : -1, !self.open, !self.lit, !self.paid");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             openProofTab(window, source);
             window.click("#prove-WithinCapacity");
