@@ -188,7 +188,8 @@ ring-buffer 3,3,5,120|ring-buffer --set writers=3 --set readers=3 --set size=5 -
 raft|raft|2180849|16637992|
 viewstamped-replication|viewstamped-replication|2192025|15500053|'
 
-number() { sed -n "s/.*\"$1\":\"\{0,1\}\([0-9.eE+-]*\).*/\1/p"; }
+# A stopped search may report a symbolic trial, which has its own distinctStates and seconds.
+number() { sed -n -e 's/"symbolicTrial":{[^}]*}//' -e "s/.*\"$1\":\"\{0,1\}\([0-9.eE+-]*\).*/\1/p"; }
 
 # the median of each of the first three words of the lines of a file
 medians() {
