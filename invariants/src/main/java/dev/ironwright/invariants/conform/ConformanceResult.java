@@ -70,7 +70,7 @@ public sealed interface ConformanceResult {
         private String skewWarning() {
             return skewMillis == 0
                     ? ""
-                    : " The fitting execution contradicts the timestamps by up to %s ms; if they are more accurate than that, it is not the real run."
+                    : " The fitting execution contradicts the timestamps by up to %s ms; if they are more accurate than that, it is not the real run (see conform --max-skew)."
                             .formatted(skewMillis);
         }
 

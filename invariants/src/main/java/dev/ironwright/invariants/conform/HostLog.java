@@ -62,9 +62,11 @@ final class HostLog {
 
     private final StepLogFile file;
     private final LogEntryDecoder decoder;
+    private final boolean requiresTimestamps;
     private Line lastReplayed;
 
-    HostLog(int hostIndex, StepLogFile file, LogEntryDecoder decoder) {
+    HostLog(int hostIndex, StepLogFile file, LogEntryDecoder decoder, boolean requiresTimestamps) {
+        this.requiresTimestamps = requiresTimestamps;
         this.hostIndex = hostIndex;
         this.file = file;
         this.decoder = decoder;
@@ -93,8 +95,24 @@ final class HostLog {
         if (file.currentLine() != null) {
             lastReplayed.next = new Line(decodeCurrentLine());
             recordOmittedKeys(pendingLine());
+            if (requiresTimestamps) {
+                checkTimestamp(pendingLine());
+            }
         }
         return hasPendingLine();
+    }
+
+    /// The skew is enforced between pending lines, so no later line of a log may be earlier. A
+    /// restart depends on no other host, and can therefore keep the time of the preceding line.
+    private void checkTimestamp(LogEntry line) {
+        if (!line.hasOwnTimestamp() && line.kind() != LogEntry.Kind.START) {
+            throw new UnreadableLogException(
+                    line.location() + ": --max-skew requires \"time\" on every line but a start");
+        }
+        if (line.timestampMillis() < lastReplayed.entry.timestampMillis()) {
+            throw new UnreadableLogException(
+                    line.location() + ": \"time\" decreases, which --max-skew does not allow");
+        }
     }
 
     private void recordOmittedKeys(LogEntry line) {

@@ -1,11 +1,16 @@
 package dev.ironwright.invariants.conform;
 
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
+
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.model.Instance;
 
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Finds the states in which a host may start.
 final class InitialStates {
@@ -35,6 +40,37 @@ final class InitialStates {
                                     starts.getFirst().next()));
         }
         return fitting;
+    }
+
+    /// Returns the combinations of the hosts' initial states that the model allows.
+    static Iterator<List<Outcome.Move<?>>> combinations(
+            Instance instance, List<List<Outcome.Move<?>>> startsByHost, String location) {
+        if (startsByHost.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b)
+                > Integer.MAX_VALUE) {
+            throw new UnreadableLogException(
+                    location
+                            + ": too many initial states fit the logs. Log more fields in the first"
+                            + " lines.");
+        }
+        var starts =
+                Iterators.filter(
+                        Lists.cartesianProduct(startsByHost).iterator(),
+                        moves ->
+                                instance.setup()
+                                        .allows(
+                                                Stream.<Object>concat(
+                                                                moves.stream()
+                                                                        .map(Outcome.Move::next),
+                                                                instance.setup().shared().stream()
+                                                                        .limit(1))
+                                                        .toList()));
+        if (!starts.hasNext()) {
+            throw new UnreadableLogException(
+                    location
+                            + ": the model's `where` conditions exclude the logged initial states."
+                            + " Check the model and its bounds.");
+        }
+        return starts;
     }
 
     /// Returns the initial states of a host, with the packets that it sends initially.

@@ -1,7 +1,6 @@
 package dev.ironwright.invariants.conform;
 
 import com.google.common.collect.Iterators;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.invariants.conform.ConformanceResult.CheckCoverage;
@@ -9,7 +8,6 @@ import dev.ironwright.invariants.conform.ConformanceResult.ClaimViolated;
 import dev.ironwright.invariants.conform.ConformanceResult.StepMismatch;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.HostId;
-import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.model.Instance;
 
@@ -24,14 +22,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Searches for an execution of the model that fits the step logs of several hosts, optionally
 /// while the hosts are still running.
 ///
-/// Each host's steps keep their order, and every receive follows its send. Timestamps only select
-/// the interleaving to try first. Steps of different hosts commute, so the search postpones a
-/// line only if steps of other hosts could give it further candidates.
+/// Each host's steps keep their order, and every receive follows its send. Timestamps select the
+/// interleaving to try first, and exclude others only if the skew is limited. Steps of different
+/// hosts commute, so the search postpones a line only if steps of other hosts could give it further
+/// candidates.
 ///
 /// A violation in a fitting execution may be due to a wrong guess. The search then continues with
 /// violations as dead ends, and confirms the violation only if it runs out of choices.
@@ -42,6 +40,7 @@ public final class LogReplayer {
 
     private final Instance instance;
     private final long searchLimit;
+    private final long maxSkewMillis;
     private final Map<HostId, HostLog> logs = new LinkedHashMap<>();
     private final UndoLog undoLog = new UndoLog();
     private final Backtracker backtracker = new Backtracker(undoLog, this::snapshot);
@@ -55,14 +54,20 @@ public final class LogReplayer {
     private boolean hasRestarted;
 
     /// How far a line's timestamp may be ahead of the earliest pending line in this pass.
-    private long maxSkewMillis = ANY_SKEW;
+    private long passSkewMillis;
 
     /// The effort to spend on a check.
     ///
     /// @param searchLimit the number of candidates to evaluate while backtracking
     /// @param samplesClaims whether slow claims are checked on only some steps
-    public record Effort(long searchLimit, boolean samplesClaims) {
+    /// @param maxSkewMillis the most by which an execution may contradict the timestamps
+    public record Effort(long searchLimit, boolean samplesClaims, long maxSkewMillis) {
         public static final Effort DEFAULT = new Effort(2_000_000, true);
+
+        /// Allows any skew.
+        public Effort(long searchLimit, boolean samplesClaims) {
+            this(searchLimit, samplesClaims, ANY_SKEW);
+        }
     }
 
     /// Limits on the history that a conformance check retains.
@@ -81,6 +86,8 @@ public final class LogReplayer {
     LogReplayer(Instance instance, List<StepLogFile> files, MemoryLimits limits, Effort effort) {
         this.instance = instance;
         searchLimit = effort.searchLimit;
+        maxSkewMillis = effort.maxSkewMillis;
+        passSkewMillis = maxSkewMillis;
         var loggedHosts = files.stream().map(StepLogFile::host).collect(Collectors.toSet());
         var omissions = modelOmissions(loggedHosts);
         for (var file : files) {
@@ -96,7 +103,8 @@ public final class LogReplayer {
                             hostIndex,
                             file,
                             new LogEntryDecoder(
-                                    instance, file, loggedHosts, omissions, limits.maxPackets)));
+                                    instance, file, loggedHosts, omissions, limits.maxPackets),
+                            maxSkewMillis != ANY_SKEW));
         }
         execution =
                 new ReplayedExecution(
@@ -128,31 +136,7 @@ public final class LogReplayer {
                 IntStream.range(0, instance.hosts().size())
                         .mapToObj(i -> InitialStates.fitting(instance, logs, i))
                         .toList();
-        if (startsByHost.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b)
-                > Integer.MAX_VALUE) {
-            throw new UnreadableLogException(
-                    location
-                            + ": too many initial states fit the logs. Log more fields in the first"
-                            + " lines.");
-        }
-        var starts =
-                Iterators.filter(
-                        Lists.cartesianProduct(startsByHost).iterator(),
-                        moves ->
-                                instance.setup()
-                                        .allows(
-                                                Stream.<Object>concat(
-                                                                moves.stream()
-                                                                        .map(Outcome.Move::next),
-                                                                instance.setup().shared().stream()
-                                                                        .limit(1))
-                                                        .toList()));
-        if (!starts.hasNext()) {
-            throw new UnreadableLogException(
-                    location
-                            + ": the model's `where` conditions exclude the logged initial states."
-                            + " Check the model and its bounds.");
-        }
+        var starts = InitialStates.combinations(instance, startsByHost, location);
         if (logs.values().stream().anyMatch(it -> startsByHost.get(it.hostIndex).size() > 1)) {
             execution.recordGuess();
         }
@@ -190,10 +174,13 @@ public final class LogReplayer {
                                 + " on every step, or raise --search-limit of conform");
             }
             if ((isPruned() || !extend(pendingLogs)) && !backtracker.backtrack(this::isPruned)) {
-                if (maxSkewMillis == ANY_SKEW) {
+                if (!isRestrictedPass()) {
                     return resultOfExhaustedSearch();
                 }
-                restart(maxSkewMillis < MAX_BOUNDED_SKEW_MILLIS ? 2 * maxSkewMillis + 1 : ANY_SKEW);
+                restart(
+                        passSkewMillis < MAX_BOUNDED_SKEW_MILLIS
+                                ? 2 * passSkewMillis + 1
+                                : maxSkewMillis);
             }
         }
         return Optional.empty();
@@ -212,8 +199,8 @@ public final class LogReplayer {
     /// A wrong guess fails much sooner if no host may run ahead of the others. A costly search
     /// therefore trusts the timestamps for a while, before it tries all interleavings again.
     private boolean restartIfCostly(List<HostLog> pendingLogs) {
-        if (maxSkewMillis != ANY_SKEW && searchCost > searchLimit / 4) {
-            restart(ANY_SKEW);
+        if (isRestrictedPass() && searchCost > searchLimit / 4) {
+            restart(maxSkewMillis);
             return true;
         }
         if (!hasRestarted
@@ -225,11 +212,16 @@ public final class LogReplayer {
         return false;
     }
 
-    private void restart(long newMaxSkewMillis) {
+    /// Returns whether this pass omits allowed interleavings, so that its failure is not final.
+    private boolean isRestrictedPass() {
+        return passSkewMillis < maxSkewMillis;
+    }
+
+    private void restart(long skewMillis) {
         hasRestarted = true;
-        maxSkewMillis = newMaxSkewMillis;
-        backtracker.restart(maxSkewMillis != ANY_SKEW);
-        if (maxSkewMillis == ANY_SKEW) {
+        passSkewMillis = Math.min(skewMillis, maxSkewMillis);
+        backtracker.restart(isRestrictedPass());
+        if (!isRestrictedPass()) {
             searchCost = 0;
         }
         if (!execution.hasStarted()) {
@@ -286,10 +278,15 @@ public final class LogReplayer {
             return false;
         }
         var blocked = new ArrayList<LoggedStepMatcher>();
+        var tooLate = new ArrayList<LogEntry>();
         long earliestMillis = pendingLogs.getFirst().pendingLine().timestampMillis();
         for (var log : pendingLogs) {
-            if (log.pendingLine().timestampMillis() - earliestMillis > maxSkewMillis) {
-                return false;
+            if (log.pendingLine().timestampMillis() - earliestMillis > passSkewMillis) {
+                if (isRestrictedPass()) {
+                    return false;
+                }
+                tooLate.add(log.pendingLine());
+                continue;
             }
             var match = match(log, false);
             if (choose(match)) {
@@ -306,7 +303,7 @@ public final class LogReplayer {
         }
         // A line that was postponed although it fits is the search's fault, not the log's.
         if (blocked.stream().noneMatch(LoggedStepMatcher::fits)) {
-            recordFailure(blocked);
+            recordFailure(blocked, tooLate, earliestMillis);
         }
         return false;
     }
@@ -378,7 +375,9 @@ public final class LogReplayer {
                 logs.values().stream().map(HostLog::snapshot).toList());
     }
 
-    private void recordFailure(List<LoggedStepMatcher> blocked) {
+    /// @param tooLate the pending lines that the maximum skew keeps from being next
+    private void recordFailure(
+            List<LoggedStepMatcher> blocked, List<LogEntry> tooLate, long earliestMillis) {
         if (execution.lineCount() <= deepestFailureLineCount) {
             return;
         }
@@ -392,8 +391,16 @@ public final class LogReplayer {
         var line = match.log.pendingLine();
         var reasons = new ArrayList<String>();
         for (var other : blocked) {
-            var prefix = blocked.size() > 1 ? other.log.pendingLine().location() + ": " : "";
+            var prefix =
+                    blocked.size() + tooLate.size() > 1
+                            ? other.log.pendingLine().location() + ": "
+                            : "";
             other.reasons().forEach(it -> reasons.add(prefix + it));
+        }
+        for (var other : tooLate) {
+            reasons.add(
+                    "%s: it was logged %s ms later, which exceeds --max-skew"
+                            .formatted(other.location(), other.timestampMillis() - earliestMillis));
         }
         try {
             var rejectedStep =

@@ -35,7 +35,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.IntBinaryOperator;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// Logs random executions of random models, damages one line, and compares the verdicts with an
 /// oracle that tries every interleaving and fault in the reference semantics.
@@ -43,7 +47,7 @@ class RandomLogsTest {
 
     @TempDir Path folder;
 
-    /// A log line, in which null means omitted. A restart has no action.
+    /// A log line, in which null means omitted. A restart has no action and no time.
     private record Line(
             String action, Boolean early, Packet<?> received, List<Packet<?>> sent, Integer n) {
 
@@ -79,9 +83,9 @@ class RandomLogsTest {
         }
 
         String json(int time) {
-            return "{'time':%d,'action':%s,'parameters':%s,'received':%s,'sent':%s,'state':{%s}}\n"
+            return "{'time':%s,'action':%s,'parameters':%s,'received':%s,'sent':%s,'state':{%s}}\n"
                     .formatted(
-                            time,
+                            action == null ? null : time,
                             action == null ? null : "'" + action + "'",
                             early == null ? null : "{'early':" + early + "}",
                             received == null ? null : json(received.source(), received),
@@ -112,8 +116,17 @@ class RandomLogsTest {
         };
     }
 
+    /// @param mayBeNext whether a host's line may precede all remaining lines of the given logs
     private record Oracle(
-            Instance instance, Steps steps, Set<Object> seen, Predicate<State> isAllowed) {
+            Instance instance,
+            Steps steps,
+            Set<Object> seen,
+            Predicate<State> isAllowed,
+            BiPredicate<Integer, List<List<Line>>> mayBeNext) {
+
+        Oracle(Instance instance, Steps steps, Predicate<State> isAllowed) {
+            this(instance, steps, new HashSet<>(), isAllowed, (_, _) -> true);
+        }
 
         boolean fits(State state, List<List<Line>> logs) {
             if (!isAllowed.test(state)) return false;
@@ -137,6 +150,7 @@ class RandomLogsTest {
         private boolean fitsAfter(Line line, int host, State state, List<List<Line>> logs) {
             var log = logs.get(host);
             if (log.isEmpty() || !log.getFirst().describes(line)) return false;
+            if (!mayBeNext.test(host, logs)) return false;
             var rest = new ArrayList<>(logs);
             rest.set(host, log.subList(1, log.size()));
             return fits(state, rest);
@@ -154,38 +168,35 @@ class RandomLogsTest {
         assertEquals(3, compare(400).size());
     }
 
+    private static Instance randomInstance(int i) {
+        var model = Model.of(FaultyProtocol.class);
+        var network = List.of(Network.values()).get(i % Network.values().length);
+        var names = Set.of("Walk", "Wake", "Hear", "Stamp", network.consumes() ? "" : "Survey");
+        return new Model(
+                        model.type(),
+                        model.bounds(),
+                        model.actions().stream().filter(it -> names.contains(it.name())).toList(),
+                        Model.of(LocalClaims.class).claims())
+                .within(
+                        Map.of("seed", "" + Seeds.of(i), "shared", "false", "ghost", "false"),
+                        Optional.of(network))
+                .withClocksTo(i % 3 / 2);
+    }
+
     /// Returns the kinds of verdict that occurred with a claim.
     private Set<Class<?>> compare(int count) throws IOException {
-        var model = Model.of(FaultyProtocol.class);
         var violationVerdicts = new HashSet<Class<?>>();
         var verdicts = new HashSet<Boolean>();
+        var skewVerdicts = new HashSet<Boolean>();
         for (int i = 0; i < count; i++) {
             var random = Seeds.random(i);
-            var network = List.of(Network.values()).get(i % Network.values().length);
-            var names = Set.of("Walk", "Wake", "Hear", "Stamp", network.consumes() ? "" : "Survey");
-            var instance =
-                    new Model(
-                                    model.type(),
-                                    model.bounds(),
-                                    model.actions().stream()
-                                            .filter(it -> names.contains(it.name()))
-                                            .toList(),
-                                    Model.of(LocalClaims.class).claims())
-                            .within(
-                                    Map.of(
-                                            "seed",
-                                            "" + Seeds.of(i),
-                                            "shared",
-                                            "false",
-                                            "ghost",
-                                            "false"),
-                                    Optional.of(network))
-                            .withClocksTo(i % 3 / 2);
+            var instance = randomInstance(i);
             var steps = new Steps(instance);
             var logs = logRandomWalk(instance, steps, random, i % 2 == 0);
             if (logs.stream().flatMap(List::stream).filter(it -> it.action != null).count() < 2)
                 continue;
             assertTrue(agrees(instance, logs, random), "model " + i + ": " + logs);
+            skewVerdicts.add(compareWithMaxSkew(instance, steps, logs, Seeds.random(i)));
             var actions =
                     logs.stream()
                             .map(log ->
@@ -201,13 +212,59 @@ class RandomLogsTest {
             var written = logs.stream().filter(it -> !it.isEmpty()).toList();
             damage(written.get(random.nextInt(written.size())), random);
             boolean fits =
-                    new Oracle(instance, steps, new HashSet<>(), _ -> true)
-                            .fits(steps.initial().getFirst(), logs);
+                    new Oracle(instance, steps, _ -> true).fits(steps.initial().getFirst(), logs);
             assertEquals(fits, agrees(instance, logs, random), "model " + i + ": " + logs);
             verdicts.add(fits);
         }
         assertEquals(Set.of(true, false), verdicts);
+        assertEquals(Set.of(true, false), skewVerdicts);
         return violationVerdicts;
+    }
+
+    /// Gives the lines random increasing timestamps, and returns whether they fit a random skew.
+    private boolean compareWithMaxSkew(
+            Instance instance, Steps steps, List<List<Line>> logs, Random random)
+            throws IOException {
+        var times =
+                logs.stream().map(it -> random.ints(it.size(), 1, 30).sorted().toArray()).toList();
+        int skew = random.nextInt(3) * 3;
+        BiPredicate<Integer, List<List<Line>>> mayBeNext =
+                (host, rest) -> {
+                    IntUnaryOperator nextTime =
+                            i ->
+                                    IntStream.range(
+                                                    logs.get(i).size() - rest.get(i).size(),
+                                                    logs.get(i).size())
+                                            .filter(line -> logs.get(i).get(line).action != null)
+                                            .map(line -> times.get(i)[line])
+                                            .min()
+                                            .orElse(Integer.MAX_VALUE);
+                    return rest.get(host).getFirst().action == null
+                            || IntStream.range(0, rest.size())
+                                    .map(nextTime)
+                                    .allMatch(time -> nextTime.applyAsInt(host) - time <= skew);
+                };
+        boolean fits =
+                new Oracle(instance, steps, new HashSet<>(), _ -> true, mayBeNext)
+                        .fits(steps.initial().getFirst(), logs);
+        write(instance, logs, (host, line) -> times.get(host)[line]);
+        for (int limit : List.of(40, 999, 1_000_000)) {
+            try (var stepLogs = new StepLogs(folder, ".log")) {
+                var result =
+                        stepLogs.replayToEnd(
+                                instance.claiming(List.of()),
+                                new LogReplayer.Effort(limit, true, skew));
+                if (limit < 1000 && result instanceof ConformanceResult.Inconclusive) continue;
+                assertEquals(
+                        fits
+                                ? ConformanceResult.Conforms.class
+                                : ConformanceResult.StepMismatch.class,
+                        result.getClass(),
+                        logs::toString);
+                assertTrue(result.coverage().skewMillis() <= skew);
+            }
+        }
+        return fits;
     }
 
     /// Its claims read one host each, so the interleaving cannot affect them.
@@ -238,8 +295,7 @@ class RandomLogsTest {
         var start = steps.initial().getFirst();
         int value = valueOf(start, 0);
         boolean isAvoidable =
-                new Oracle(instance, steps, new HashSet<>(), it -> valueOf(it, 0) == value)
-                        .fits(start, logs);
+                new Oracle(instance, steps, it -> valueOf(it, 0) == value).fits(start, logs);
         var verdicts = new HashSet<Class<?>>();
         for (int limit : List.of(40, 999, 1_000_000)) {
             try (var stepLogs = new StepLogs(folder, ".log")) {
@@ -331,15 +387,22 @@ class RandomLogsTest {
         }
     }
 
-    private boolean agrees(Instance instance, List<List<Line>> logs, Random random)
+    private void write(Instance instance, List<List<Line>> logs, IntBinaryOperator timeOfLine)
             throws IOException {
         for (int i = 0; i < logs.size(); i++) {
             var text =
                     new StringBuilder(
                             "{'host':'%s','protocol':'p'}\n".formatted(instance.hosts().get(i)));
-            logs.get(i).forEach(line -> text.append(line.json(random.nextInt(100))));
+            for (int line = 0; line < logs.get(i).size(); line++) {
+                text.append(logs.get(i).get(line).json(timeOfLine.applyAsInt(i, line)));
+            }
             Files.writeString(folder.resolve(i + ".log"), text.toString().replace('\'', '"'));
         }
+    }
+
+    private boolean agrees(Instance instance, List<List<Line>> logs, Random random)
+            throws IOException {
+        write(instance, logs, (_, _) -> random.nextInt(100));
         try (var stepLogs = new StepLogs(folder, ".log")) {
             var result = stepLogs.replayToEnd(instance.claiming(List.of()));
             checkWithRestarts(instance.claiming(List.of()), result);

@@ -166,6 +166,29 @@ class HandwrittenLogsTest {
     }
 
     @Test
+    void maxSkewRejectsAnExecutionThatContradictsTheTimestampsByMore() throws IOException {
+        log(0, "'time':1000,'action':'Give','parameters':['host1',1]");
+        log(1, "'time':1000,'action':'Take'");
+        expect(0, "Agrees", "--max-skew", "0");
+        log(2, "'time':1020,'action':'Take'");
+        log(0, "'time':1050,'action':'Give','parameters':['host2',1]");
+        expect(0, "Agrees", "--max-skew", "30ms");
+        expect(17, "logged 30 ms later, which exceeds --max-skew", "--max-skew", "29ms");
+        expect(17, "Differs", "--max-skew", "0");
+    }
+
+    @Test
+    void maxSkewRequiresTimestampsThatNeverDecrease() throws IOException {
+        log(0, "'action':'Give'");
+        expect(151, "requires \"time\" on every line", "--max-skew", "1s");
+        startLogs();
+        log(0, "'time':1000,'action':'Give'");
+        log(0, "'time':999,'action':'Give'");
+        expect(151, "\"time\" decreases", "--max-skew", "1s");
+        expect(0, "Agrees");
+    }
+
+    @Test
     void loggedDuplicateIsNoGuessAndAnExhaustedBudgetIsNamed() throws IOException {
         Files.writeString(
                 folder.resolve("Bank.java"), BANK.replace("Faults()", "Faults().duplicates(1)"));

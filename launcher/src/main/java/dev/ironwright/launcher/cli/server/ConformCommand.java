@@ -38,6 +38,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,6 +77,11 @@ public final class ConformCommand implements Command {
                                                 + " over partial logs (default: "
                                                 + LogReplayer.Effort.DEFAULT.searchLimit()
                                                 + ")"),
+                                OptionSpecs.valueOption(
+                                        "--max-skew",
+                                        "DURATION",
+                                        "the largest difference between the hosts' clocks, such as"
+                                            + " 50ms, or 0 on one machine (default: unlimited)"),
                                 OptionSpecs.flagOption(
                                         "--no-sampling",
                                         "checks every claim on every step, however slow"),
@@ -160,7 +166,17 @@ public final class ConformCommand implements Command {
         return new LogReplayer.Effort(
                 options.positiveLong("--search-limit")
                         .orElse(LogReplayer.Effort.DEFAULT.searchLimit()),
-                !options.hasOption("--no-sampling"));
+                !options.hasOption("--no-sampling"),
+                maxSkewMillis(options));
+    }
+
+    /// Unlike a time limit, the skew may be zero.
+    private static long maxSkewMillis(ParsedOptions options) {
+        return options.stringValue("--max-skew").orElse("").matches("0(ms|s|m|h)?")
+                ? 0
+                : options.durationValue("--max-skew")
+                        .map(Duration::toMillis)
+                        .orElse(LogReplayer.Effort.DEFAULT.maxSkewMillis());
     }
 
     private static Loaded compile(ModelChoice modelChoice, ParsedOptions options) {
