@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.conform;
 
+import com.google.common.collect.Range;
+
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Receive;
@@ -16,6 +18,10 @@ import java.util.Set;
 
 /// One host's step log and the progress of its replay, which backtracking reverts.
 final class HostLog {
+
+    /// The years 2001 to 2286 in seconds, but only early 1970 in milliseconds.
+    private static final Range<Long> LIKELY_SECONDS =
+            Range.closedOpen(1_000_000_000L, 10_000_000_000L);
 
     /// Lines are linked forwards, so those that no choice can return to are garbage.
     private static final class Line {
@@ -111,7 +117,16 @@ final class HostLog {
         }
         if (line.timestampMillis() < lastReplayed.entry.timestampMillis()) {
             throw new UnreadableLogException(
-                    line.location() + ": \"time\" decreases, which --max-skew does not allow");
+                    "%s: \"time\" decreases from %s to %s. Log a time that never decreases, or omit --max-skew."
+                            .formatted(
+                                    line.location(),
+                                    lastReplayed.entry.timestampMillis(),
+                                    line.timestampMillis()));
+        }
+        if (LIKELY_SECONDS.contains(line.timestampMillis())) {
+            throw new UnreadableLogException(
+                    line.location()
+                            + ": \"time\" appears to be in seconds. Log milliseconds since 1970.");
         }
     }
 

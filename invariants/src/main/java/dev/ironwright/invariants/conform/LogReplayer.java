@@ -399,7 +399,7 @@ public final class LogReplayer {
         }
         for (var other : tooLate) {
             reasons.add(
-                    "%s: it was logged %s ms later, which exceeds --max-skew"
+                    "%s: not tried; it was logged %s ms after the earliest of these lines, which exceeds --max-skew"
                             .formatted(other.location(), other.timestampMillis() - earliestMillis));
         }
         try {
@@ -410,7 +410,11 @@ public final class LogReplayer {
                             new StepMismatch(
                                     coverage(),
                                     line.location(),
-                                    match.problem(),
+                                    match.problem()
+                                            + (tooLate.isEmpty()
+                                                    ? ""
+                                                    : ". If the clocks differ by more than"
+                                                            + " --max-skew, raise it"),
                                     reasons,
                                     execution.recentSteps(rejectedStep)));
         } catch (IllegalArgumentException e) {

@@ -46,6 +46,7 @@ final class LoggedStepMatcher {
     private final Set<Candidate> candidates = new LinkedHashSet<>();
     private final List<Rejection> rejections = new ArrayList<>();
     private boolean lacksPacket;
+    private boolean lacksCrashBudget;
     private Optional<Candidate.Take> rejectedStep = Optional.empty();
     private int rejectionCount;
     private boolean dependsOnOtherHosts;
@@ -119,7 +120,10 @@ final class LoggedStepMatcher {
     String problem() {
         if (line.kind() == LogEntry.Kind.START) {
             return "the host restarted in a different state; its state before the restart was "
-                    + hostState;
+                    + hostState
+                    + (lacksCrashBudget
+                            ? ". If it crashed, raise the model's limit on crashes"
+                            : "");
         }
         return (rejectionCount == 1
                         ? rejections.getFirst().reason
@@ -129,7 +133,7 @@ final class LoggedStepMatcher {
                                 + " values, log \"parameters\" or widen the bounds with --set"
                         : "")
                 + (line.hasAction(Receive.class)
-                                && !line.hasExactPacket()
+                                && (lacksPacket || !line.hasExactPacket())
                                 && network.hasExhaustedBudget()
                         ? ". Earlier lines used up the model's duplicates or drops; if the run had"
                                 + " more, raise that budget"
@@ -178,6 +182,7 @@ final class LoggedStepMatcher {
                         .mapToInt(it -> it.crashCount)
                         .sum();
         if (crashCount >= crashes.most()) {
+            lacksCrashBudget = true;
             reject(
                     () -> "a crash",
                     (crashes.most() == 0

@@ -173,18 +173,21 @@ class HandwrittenLogsTest {
         log(2, "'time':1020,'action':'Take'");
         log(0, "'time':1050,'action':'Give','parameters':['host2',1]");
         expect(0, "Agrees", "--max-skew", "30ms");
-        expect(17, "logged 30 ms later, which exceeds --max-skew", "--max-skew", "29ms");
-        expect(17, "Differs", "--max-skew", "0");
+        expect(17, "logged 30 ms after the earliest", "--max-skew", "29ms");
+        expect(17, "more than --max-skew, raise it", "--max-skew", "0");
     }
 
     @Test
-    void maxSkewRequiresTimestampsThatNeverDecrease() throws IOException {
+    void maxSkewRequiresMillisecondsThatNeverDecrease() throws IOException {
+        log(0, "'time':1798450000.32,'action':'Give'");
+        expect(151, "appears to be in seconds", "--max-skew", "0");
+        startLogs();
         log(0, "'action':'Give'");
         expect(151, "requires \"time\" on every line", "--max-skew", "1s");
         startLogs();
         log(0, "'time':1000,'action':'Give'");
         log(0, "'time':999,'action':'Give'");
-        expect(151, "\"time\" decreases", "--max-skew", "1s");
+        expect(151, "\"time\" decreases from 1000 to 999", "--max-skew", "1s");
         expect(0, "Agrees");
     }
 
