@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -91,10 +92,14 @@ class SimulatedServicesTest {
     }
 
     private static void run(Service service, long seed, Flaw flaw) {
+        run(trial(service, flaw), seed);
+    }
+
+    private static Trial trial(Service service, Flaw flaw) {
         var clients =
                 new Simulation.Clients(
                         CLIENTS, 20, (client, number) -> bytes(request(service, client, number)));
-        run(new Trial(service, code(service), 3, clients, flaw), seed);
+        return new Trial(service, code(service), 3, clients, flaw);
     }
 
     /// Simulates adding and removing servers one at a time under client load. Three of the
@@ -220,6 +225,29 @@ class SimulatedServicesTest {
         for (long seed = 0; seed < 40; seed++) {
             changeMembers(Seeds.of(seed));
         }
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @CsvSource({"IRON_RSL", "RAFT_SERVICE"})
+    void stepLogsOfCrashingServersConform(Service service) throws IOException {
+        long restartCount = 0;
+        for (long seed = 0; seed < 6; seed++) {
+            var steps = failures.resolve(service + "-" + seed);
+            trial(service, Flaw.NONE).run(Seeds.of(seed), Optional.of(steps));
+            var conform = Run.of("conform", steps.toString());
+            assertEquals(0, conform.exit(), () -> conform.out() + conform.err());
+            try (var logs = Files.newDirectoryStream(steps, "*.jsonl")) {
+                for (var log : logs) {
+                    restartCount +=
+                            Files.readAllLines(log).stream()
+                                    .skip(1)
+                                    .filter(line -> line.contains("\"protocol\":"))
+                                    .count();
+                }
+            }
+        }
+        assertTrue(restartCount > 0);
     }
 
     /// An acknowledged write must be on disk.

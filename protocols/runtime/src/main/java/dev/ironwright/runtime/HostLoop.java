@@ -9,6 +9,7 @@ import dev.ironwright.runtime.internal.host.Handshake;
 import dev.ironwright.runtime.internal.host.HeldFrames;
 import dev.ironwright.runtime.internal.host.HostActionRunner;
 import dev.ironwright.runtime.internal.host.HostClock;
+import dev.ironwright.runtime.internal.host.JournalBuffer;
 import dev.ironwright.runtime.internal.host.ReliablePeerLink;
 import dev.ironwright.runtime.internal.host.RequestBatching;
 import dev.ironwright.runtime.internal.host.RetransmissionTimeout;
@@ -70,6 +71,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final HostClock clock = new HostClock();
     private final RetryFilter retryFilter;
     private final SessionExpiry sessionExpiry;
+
+    /// The step log that follows the journal, if there are both.
+    private @Nullable StepLog stepLog;
 
     private boolean isPaused;
     private @Nullable HostStoppedException fatalError;
@@ -334,7 +338,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
             hasOutput |= peerLink.hasFramesDue();
         }
         if (!hasOutput) {
-            if (host.journalBuffer().sizeBytes() > FLUSH_THRESHOLD_BYTES) {
+            if (host.journalBuffer().sizeBytes() > FLUSH_THRESHOLD_BYTES
+                    || (stepLog != null && stepLog.heldBytes() > FLUSH_THRESHOLD_BYTES)) {
                 startJournalWrite();
             }
             return;
@@ -362,6 +367,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
         var journalBytes = host.journalBuffer().takeFrame(host.sentMessageCount);
         counters.add(Count.JOURNAL_BYTES, journalBytes.remaining());
         counters.add(Count.SYNCS);
+        if (stepLog != null) {
+            stepLog.beforeJournalWrite(JournalBuffer.checksum(journalBytes));
+        }
         var writeFuture = journal.write(journalBytes);
         pendingWrite = writeFuture;
         if (!writeFuture.isDone()) {
@@ -396,6 +404,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
             }
             pendingWrite = null;
             counters.recordSync(System.nanoTime() - writeStartNanos);
+            if (stepLog != null) {
+                stepLog.afterJournalWrite();
+            }
         }
     }
 
@@ -413,6 +424,10 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     /// Reports the host's steps, and the delivery numbers of client packets, to a listener.
     public void watch(StepListener listener) {
+        if (listener instanceof StepLog log && !(journal instanceof NoJournal)) {
+            log.followJournal(host.lastReplayedChecksum);
+            stepLog = log;
+        }
         host.host.watch(listener);
     }
 

@@ -22,6 +22,9 @@ import java.util.Objects;
 /// A step is logged before its messages are sent, so no receiver's log is ahead of the
 /// sender's. The file is created on the first write, so a host killed during startup leaves no
 /// empty log.
+///
+/// If the host has a journal, a step that sends messages is logged only once it is durable, and
+/// later steps wait behind it. A crash therefore never undoes a logged send.
 public final class StepLog implements StepListener, AutoCloseable {
 
     /// The suffix of a log file, which is named after its host.
@@ -31,6 +34,8 @@ public final class StepLog implements StepListener, AutoCloseable {
     private final HostName hostName;
     private final Path file;
     private @Nullable OutputStream out;
+    private @Nullable HeldLogLines heldLines;
+    private long fileSize;
     private long stepCount;
     private long deliveryNumber;
 
@@ -54,6 +59,7 @@ public final class StepLog implements StepListener, AutoCloseable {
             if (hasIncompleteLine) {
                 out.write('\n');
             }
+            fileSize = Files.size(file);
         }
         return out;
     }
@@ -71,13 +77,43 @@ public final class StepLog implements StepListener, AutoCloseable {
         }
     }
 
+    /// Completes the log up to the recovered journal, and from now on logs only durable sends.
+    void followJournal(long lastFrameChecksum) {
+        heldLines = new HeldLogLines(file);
+        try {
+            heldLines.recover(lastFrameChecksum);
+        } catch (IOException e) {
+            throw writeError(e);
+        }
+    }
+
+    int heldBytes() {
+        return heldLines == null ? 0 : heldLines.sizeBytes();
+    }
+
+    void beforeJournalWrite(long frameChecksum) {
+        if (heldLines != null && heldBytes() > 0) {
+            try {
+                heldLines.stage(frameChecksum, fileSize);
+            } catch (IOException e) {
+                throw writeError(e);
+            }
+        }
+    }
+
+    void afterJournalWrite() {
+        if (heldLines != null && heldBytes() > 0) {
+            heldLines.release(this::append);
+        }
+    }
+
     @Override
     public void begins(Object bounds, Object state) {
         var logEntry = newLogEntry();
         logEntry.addProperty("protocol", protocolName);
         logEntry.add("bounds", StepLogJson.toJson(bounds));
         logEntry.add("state", StepLogJson.toJson(state));
-        write(logEntry);
+        write(logEntry, false);
     }
 
     @Override
@@ -100,7 +136,7 @@ public final class StepLog implements StepListener, AutoCloseable {
             }
         }
         logEntry.add("changed", changedFields);
-        write(logEntry);
+        write(logEntry, !step.sent().isEmpty());
     }
 
     @Override
@@ -108,7 +144,7 @@ public final class StepLog implements StepListener, AutoCloseable {
         var logEntry = newLogEntry();
         logEntry.addProperty("time", timeMillis);
         logEntry.add("kept", StepLogJson.toJson(packet));
-        write(logEntry);
+        write(logEntry, false);
     }
 
     @Override
@@ -125,10 +161,19 @@ public final class StepLog implements StepListener, AutoCloseable {
         return logEntry;
     }
 
-    private void write(JsonObject logEntry) {
+    private void write(JsonObject logEntry, boolean sendsMessages) {
         var bytes = (StepLogJson.toEscapedText(logEntry) + "\n").getBytes(StandardCharsets.UTF_8);
+        if (heldLines != null && (sendsMessages || heldBytes() > 0)) {
+            heldLines.add(bytes);
+        } else {
+            append(bytes);
+        }
+    }
+
+    private void append(byte[] bytes) {
         try {
             openedOutput().write(bytes);
+            fileSize += bytes.length;
         } catch (IOException e) {
             throw writeError(e);
         }
@@ -143,6 +188,9 @@ public final class StepLog implements StepListener, AutoCloseable {
         try {
             if (out != null) {
                 out.close();
+            }
+            if (heldLines != null) {
+                heldLines.deleteUnusedStagingFile();
             }
         } catch (IOException e) {
             throw writeError(e);

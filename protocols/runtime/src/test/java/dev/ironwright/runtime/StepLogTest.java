@@ -3,12 +3,18 @@ package dev.ironwright.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.google.gson.JsonParser;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,6 +42,70 @@ class StepLogTest {
             log.begins(0, 1);
             assertEquals(FIRST_LINE.formatted(1), Files.readString(file()));
         }
+    }
+
+    private record State(int value) {}
+
+    private static StepListener.TakenStep step(String action, StepListener.Letter... sent) {
+        return new StepListener.TakenStep(
+                1, action, List.of(), null, List.of(sent), new State(0), new State(0));
+    }
+
+    private List<String> loggedActions() throws IOException {
+        return Files.readAllLines(file()).stream()
+                .map(line -> JsonParser.parseString(line).getAsJsonObject())
+                .map(line -> line.has("action") ? line.get("action").getAsString() : "start")
+                .toList();
+    }
+
+    /// Returns a log whose journal frame, with the checksum 7, is being written.
+    private StepLog openDuringJournalWrite() throws IOException {
+        var log = open();
+        log.followJournal(-1);
+        log.begins(0, 0);
+        log.took(step("Before"));
+        log.took(step("Send", new StepListener.Letter(HOST, 1)));
+        log.took(step("After"));
+        log.beforeJournalWrite(7);
+        log.took(step("NextFrame"));
+        return log;
+    }
+
+    private void restart(long lastFrameChecksum) throws IOException {
+        try (var log = open()) {
+            log.followJournal(lastFrameChecksum);
+            log.begins(0, 0);
+        }
+        try (var files = Files.list(folder)) {
+            assertEquals(List.of(file()), files.toList());
+        }
+    }
+
+    @Test
+    void sendIsLoggedOnceItIsDurable() throws IOException {
+        try (var log = openDuringJournalWrite()) {
+            assertEquals(List.of("start", "Before"), loggedActions());
+            log.afterJournalWrite();
+            assertEquals(List.of("start", "Before", "Send", "After"), loggedActions());
+            restart(7);
+            assertEquals(List.of("start", "Before", "Send", "After", "start"), loggedActions());
+        }
+    }
+
+    @Test
+    void restartOmitsTheStepsOfALostJournalWrite() throws IOException {
+        openDuringJournalWrite().close();
+        restart(6);
+        assertEquals(List.of("start", "Before", "start"), loggedActions());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{\"host\":\"rep"})
+    void restartLogsTheStepsOfACompletedJournalWrite(String writtenPart) throws IOException {
+        openDuringJournalWrite().close();
+        Files.writeString(file(), writtenPart, StandardOpenOption.APPEND);
+        restart(7);
+        assertEquals(List.of("start", "Before", "Send", "After", "start"), loggedActions());
     }
 
     @Test

@@ -39,6 +39,9 @@ public final class DurableHost {
     public long timeMillis;
     public long sentMessageCount;
 
+    /// The checksum of the last journal frame that recovery replayed, or -1.
+    public long lastReplayedChecksum = -1;
+
     /// See [UpgradeCheck#BASELINE_DIGEST_KEY]; empty if the code has never changed.
     public String upgradeBaseline = "";
 

@@ -3,6 +3,7 @@ package dev.ironwright.runtime.internal.host;
 import dev.ironwright.runtime.internal.io.ByteWriter;
 
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
 /// Buffers a host's journal records until they are written. [JournalRecordType] defines the format.
 public final class JournalBuffer {
@@ -69,6 +70,13 @@ public final class JournalBuffer {
         activeBuffer.clear();
         spareBuffer = filledBuffer;
         return lastTakenFrame();
+    }
+
+    /// Returns a non-negative checksum of a frame, without consuming it.
+    public static long checksum(ByteBuffer frame) {
+        var checksum = new CRC32C();
+        checksum.update(frame.duplicate());
+        return checksum.getValue();
     }
 
     public ByteBuffer lastTakenFrame() {

@@ -63,6 +63,7 @@ final class JournalReplayer implements Journal.Replay {
     @Override
     public void changes(ByteBuffer journalRecords) throws IOException {
         upgrade.checkReplayAllowed();
+        durableHost.lastReplayedChecksum = JournalBuffer.checksum(journalRecords);
         runWithStoredHashOrder(() -> replayRecords(new ByteReader(journalRecords)));
     }
 
