@@ -2,14 +2,12 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.disk.Journal;
-import dev.ironwright.runtime.disk.NoJournal;
 import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.FrameQueue;
 import dev.ironwright.runtime.internal.host.Handshake;
 import dev.ironwright.runtime.internal.host.HeldFrames;
 import dev.ironwright.runtime.internal.host.HostActionRunner;
 import dev.ironwright.runtime.internal.host.HostClock;
-import dev.ironwright.runtime.internal.host.JournalBuffer;
 import dev.ironwright.runtime.internal.host.ReliablePeerLink;
 import dev.ironwright.runtime.internal.host.RequestBatching;
 import dev.ironwright.runtime.internal.host.RetransmissionTimeout;
@@ -22,12 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /// A server's main loop: delivers packets, runs actions, journals the changes, and sends the
@@ -42,15 +39,13 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// The interval between idle turns, in milliseconds.
     private static final long TICK_MILLIS = 10;
 
-    /// Buffered journal records are written at this size even if no output depends on them.
-    private static final int FLUSH_THRESHOLD_BYTES = 1 << 20;
-
     /// The host stalls when this many bytes of records and replies wait for a write in progress.
     private static final int MAX_UNWRITTEN_BYTES = 1 << 24;
 
     private final DurableHost host;
     private final LoopOptions options;
     private final Journal journal;
+    private final JournalWriter journalWriter;
     private final Transport transport;
     private final Counters counters;
     private final boolean toleratesLoss;
@@ -61,8 +56,6 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final FrameQueue clientFrameQueue;
     private final HeldFrames heldFrames = new HeldFrames();
     private final RequestBatching requestBatching = new RequestBatching();
-    private @Nullable CompletableFuture<?> pendingWrite;
-    private long writeStartNanos;
     private long pendingReplyBytes;
 
     /// The snapshot to start when the current write completes.
@@ -71,9 +64,6 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final HostClock clock = new HostClock();
     private final RetryFilter retryFilter;
     private final SessionExpiry sessionExpiry;
-
-    /// The step log that follows the journal, if there are both.
-    private @Nullable StepLog stepLog;
 
     private boolean isPaused;
     private @Nullable HostStoppedException fatalError;
@@ -90,6 +80,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         this.journal = journal;
         this.transport = transport;
         this.counters = counters;
+        journalWriter = new JournalWriter(host, journal, transport, counters);
         toleratesLoss = setup.code().toleratesLoss();
 
         retryFilter = new RetryFilter(this::hasUnsentReply);
@@ -186,19 +177,19 @@ public final class HostLoop implements Transport.Listener, Closeable {
         counters.add(Count.TURNS);
         host.advanceClock(clock.elapsedMillis(host.timeMillis, nowMillis));
         finishWriteIfDone();
-        if (pendingWrite != null
+        if (journalWriter.isWriting()
                 && host.journalBuffer().sizeBytes() + pendingReplyBytes > MAX_UNWRITTEN_BYTES) {
             return TICK_MILLIS;
         }
         boolean hasMoreWork = deliverAndAct();
         reportOversizedMessages();
         limitBacklogs();
-        if (pendingWrite == null) {
+        if (!journalWriter.isWriting()) {
             journalAndSendOutput();
         }
-        if (pendingWrite == null && journal.wantsSnapshot()) {
+        if (!journalWriter.isWriting() && journal.wantsSnapshot()) {
             pendingSnapshot = Snapshots.capture(host, options.reports());
-            startJournalWrite();
+            journalWriter.start();
             finishWriteIfDone();
         }
         if (hasMoreWork || !serverFrameQueue.isEmpty()) {
@@ -338,13 +329,12 @@ public final class HostLoop implements Transport.Listener, Closeable {
             hasOutput |= peerLink.hasFramesDue();
         }
         if (!hasOutput) {
-            if (host.journalBuffer().sizeBytes() > FLUSH_THRESHOLD_BYTES
-                    || (stepLog != null && stepLog.heldBytes() > FLUSH_THRESHOLD_BYTES)) {
-                startJournalWrite();
+            if (journalWriter.isBufferFull()) {
+                journalWriter.start();
             }
             return;
         }
-        startJournalWrite();
+        journalWriter.start();
         for (var reply : replies) {
             heldFrames.add(reply.to(), reply.message());
         }
@@ -355,37 +345,11 @@ public final class HostLoop implements Transport.Listener, Closeable {
         finishWriteIfDone();
     }
 
-    /// Starts writing all buffered records to the journal, with one fsync.
-    private void startJournalWrite() {
-        if (host.journalBuffer().isEmpty()) {
-            return;
-        }
-        writeStartNanos = System.nanoTime();
-        if (!(journal instanceof NoJournal)) {
-            host.digests.appendDigestRecords(host.journalBuffer(), host.host);
-        }
-        var journalBytes = host.journalBuffer().takeFrame(host.sentMessageCount);
-        counters.add(Count.JOURNAL_BYTES, journalBytes.remaining());
-        counters.add(Count.SYNCS);
-        if (stepLog != null) {
-            stepLog.beforeJournalWrite(JournalBuffer.checksum(journalBytes));
-        }
-        var writeFuture = journal.write(journalBytes);
-        pendingWrite = writeFuture;
-        if (!writeFuture.isDone()) {
-            var _ = writeFuture.whenComplete((_, _) -> transport.wake());
-        }
-    }
-
     /// If no journal write is still in progress, sends the outgoing messages that were held
     /// back until the journal was durable. Then starts writing the pending snapshot, if any.
     private void finishWriteIfDone() throws IOException {
-        var writeFuture = pendingWrite;
-        if (writeFuture != null) {
-            if (!writeFuture.isDone()) {
-                return;
-            }
-            awaitJournalWrite();
+        if (!journalWriter.tryFinish()) {
+            return;
         }
         heldFrames.sendAll(transport);
         if (pendingSnapshot != null) {
@@ -395,28 +359,6 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
     }
 
-    private void awaitJournalWrite() throws IOException {
-        if (pendingWrite != null) {
-            try {
-                var _ = pendingWrite.join();
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
-            }
-            pendingWrite = null;
-            counters.recordSync(System.nanoTime() - writeStartNanos);
-            if (stepLog != null) {
-                stepLog.afterJournalWrite();
-            }
-        }
-    }
-
-    /// Writes all buffered records to the journal, and blocks until they are durable.
-    private void flushJournal() throws IOException {
-        awaitJournalWrite();
-        startJournalWrite();
-        awaitJournalWrite();
-    }
-
     /// Returns the host, for inspection between turns.
     public Host host() {
         return host.host instanceof SessionHost sessionHost ? sessionHost.innerHost() : host.host;
@@ -424,9 +366,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     /// Reports the host's steps, and the delivery numbers of client packets, to a listener.
     public void watch(StepListener listener) {
-        if (listener instanceof StepLog log && !(journal instanceof NoJournal)) {
-            log.followJournal(host.lastReplayedChecksum);
-            stepLog = log;
+        if (listener instanceof StepLog log) {
+            journalWriter.attach(log);
         }
         host.host.watch(listener);
     }
@@ -456,11 +397,11 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
         try {
             // A pending snapshot must start before anything newer is written.
-            awaitJournalWrite();
+            journalWriter.await();
             finishWriteIfDone();
             peerLink.switchToIncarnation(incarnation);
-            flushJournal();
-        } catch (IOException e) {
+            journalWriter.flush();
+        } catch (IOException | UncheckedIOException e) {
             fatalError =
                     new HostStoppedException("the journal cannot be written: " + e.getMessage(), e);
             throw fatalError;
@@ -480,7 +421,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     }
 
     boolean isWritingJournal() {
-        return pendingWrite != null;
+        return journalWriter.isWriting();
     }
 
     /// Writes a snapshot, so that the next start replays nothing, and closes the journal.
@@ -488,7 +429,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     public void close() throws IOException {
         try (journal) {
             if (fatalError == null) {
-                flushJournal();
+                journalWriter.flush();
                 journal.snapshot(Snapshots.capture(host, options.reports()));
             }
         }
