@@ -119,8 +119,8 @@ final class LoggedStepMatcher {
 
     String problem() {
         if (line.kind() == LogEntry.Kind.START) {
-            return "the host restarted in a different state; its state before the restart was "
-                    + hostState
+            return "the host restarted in a different state: "
+                    + rejections.getFirst().reason
                     + (lacksCrashBudget
                             ? ". If it crashed, raise the model's limit on crashes"
                             : "");
@@ -147,7 +147,7 @@ final class LoggedStepMatcher {
         if (rejectionCount > rejections.size()) {
             reasons.add("and " + (rejectionCount - rejections.size()) + " more");
         }
-        return reasons;
+        return reasons.stream().distinct().toList();
     }
 
     private void reject(String reason) {

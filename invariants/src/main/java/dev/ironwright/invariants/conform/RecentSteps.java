@@ -20,6 +20,9 @@ import java.util.Set;
 /// traces can be reconstructed.
 public final class RecentSteps {
 
+    private static final int MAX_SAVED_PACKETS = 50_000;
+    private static final int MIN_SAVED_STEPS = 5;
+
     private final KnownHosts knownHosts;
     private final Set<Integer> loggedHostIndices;
     private final ReplayedSystemState initialState;
@@ -130,6 +133,16 @@ public final class RecentSteps {
     /// Returns a trace of all steps, with complete states.
     public Trace trace() {
         return traceEndingAt(steps.size(), steps.size());
+    }
+
+    /// Returns the trace to save. Each state lists all packets, so a trace that cannot be replayed
+    /// anyway is shortened if there are many.
+    public Trace traceToSave() {
+        var lastState = initialState.copy();
+        steps.forEach(lastState::applyStep);
+        int packetCount = lastState.network().packets().size();
+        int maxSteps = Math.max(MIN_SAVED_STEPS, MAX_SAVED_PACKETS / Math.max(1, packetCount));
+        return omittedStepCount == 0 ? trace() : traceEndingAt(steps.size(), maxSteps);
     }
 
     /// Returns a trace that ends at the given step.

@@ -160,6 +160,21 @@ class LogReplayerTest {
         }
     }
 
+    @Test
+    void savedTraceIsShortenedOnlyIfItCannotBeReplayed() throws IOException {
+        for (int count : List.of(500, 2000)) {
+            var lines = new StringBuilder();
+            for (int hits = 1; hits <= count; hits++) {
+                lines.append(serve("player0", "player1", hits < count ? hits : 0));
+            }
+            var result = conform(rally().claiming(List.of()), lines.toString());
+            var steps = result.mismatch().orElseThrow().recentSteps();
+            var saved = steps.traceToSave().transitions();
+            assertEquals(count == 500 ? 500 : 25, saved.size());
+            assertEquals(steps.trace().transitions().getLast(), saved.getLast());
+        }
+    }
+
     /// Counts numbered requests.
     static final class Service implements Protocol<Rally.Bounds> {
         record Player(int hits) {}

@@ -203,7 +203,7 @@ class ConformTest {
         assertEquals(exit, run.exit(), () -> run.out() + run.err());
         assertEquals(
                 !restoreState,
-                run.verdict().contains("restarted in a different state"),
+                run.verdict().matches("(?s).*restarted in a different state: .* in the model.*"),
                 run::verdict);
     }
 }

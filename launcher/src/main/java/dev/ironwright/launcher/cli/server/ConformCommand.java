@@ -134,9 +134,12 @@ public final class ConformCommand implements Command {
                 recentSteps.map(RecentSteps::instanceWithClients).orElse(checkedModel.instance());
         var loadedModel =
                 new LoadedModel(checkedModel.modelName(), checkedModel.compiledModel(), instance);
+        boolean needsTrace =
+                options.hasOption("--trace") || options.outputFormat() == OutputFormat.JSON;
         var trace =
                 recentSteps
-                        .map(RecentSteps::trace)
+                        .filter(_ -> needsTrace)
+                        .map(RecentSteps::traceToSave)
                         .map(it ->
                                 loadedModel.toItfTrace(
                                         it,
