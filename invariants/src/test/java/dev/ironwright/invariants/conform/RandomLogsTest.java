@@ -47,7 +47,7 @@ class RandomLogsTest {
 
     @TempDir Path folder;
 
-    /// A log line, in which null means omitted. A restart has no action and no time.
+    /// A log line, in which null means omitted. A restart has no action.
     private record Line(
             String action, Boolean early, Packet<?> received, List<Packet<?>> sent, Integer n) {
 
@@ -82,10 +82,11 @@ class RandomLogsTest {
                     random.nextBoolean() ? n : null);
         }
 
+        /// A negative time is omitted.
         String json(int time) {
             return "{'time':%s,'action':%s,'parameters':%s,'received':%s,'sent':%s,'state':{%s}}\n"
                     .formatted(
-                            action == null ? null : time,
+                            time < 0 ? null : time,
                             action == null ? null : "'" + action + "'",
                             early == null ? null : "{'early':" + early + "}",
                             received == null ? null : json(received.source(), received),
@@ -247,7 +248,11 @@ class RandomLogsTest {
         boolean fits =
                 new Oracle(instance, steps, new HashSet<>(), _ -> true, mayBeNext)
                         .fits(steps.initial().getFirst(), logs);
-        write(instance, logs, (host, line) -> times.get(host)[line]);
+        write(
+                instance,
+                logs,
+                (host, line) ->
+                        logs.get(host).get(line).action == null ? -1 : times.get(host)[line]);
         for (int limit : List.of(40, 999, 1_000_000)) {
             try (var stepLogs = new StepLogs(folder, ".log")) {
                 var result =
