@@ -56,7 +56,7 @@ final class OperatedCluster implements AutoCloseable {
         configuration = ClusterConfiguration.read(file, code);
     }
 
-    private static int freePorts(int count) {
+    static int freePorts(int count) {
         return new Random()
                 .ints(100, 12_000, 19_000)
                 .filter(first ->

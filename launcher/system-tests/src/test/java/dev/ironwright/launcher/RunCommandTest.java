@@ -85,6 +85,55 @@ class RunCommandTest {
         assertEquals(0, run.exit());
     }
 
+    @Tag("integration")
+    @Test
+    void durableServerLogsASendToItselfWithoutOtherOutput() throws Exception {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+
+                public class Echo implements Protocol<Echo.Bounds> {
+                    record Bounds(@Default("1") int hosts) {}
+                    record Node(boolean sent) {}
+                    record Ping() implements Message {}
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Node.class, bounds.hosts, _ -> Outcome.to(new Node(false)));
+                    }
+                    record Send() implements HostAction<Node> {
+                        public Outcome<Node> step(Node self, Local at) {
+                            return self.sent ? skip("sent") : to(new Node(true)).send(at.self(), new Ping());
+                        }
+                    }
+                }
+                """;
+        var model = Files.writeString(folder.resolve("Echo.java"), source);
+        var file =
+                Files.writeString(
+                        folder.resolve("cluster.conf"),
+                        "host.node0 = 127.0.0.1:%s\nlog = steps\ndata = data\n"
+                                .formatted(OperatedCluster.freePorts(1)));
+        var log = folder.resolve("steps/node0.steps.jsonl");
+        var server =
+                CommandProcess.of(
+                                List.of(
+                                        "run",
+                                        model.toString(),
+                                        "--replica",
+                                        "0",
+                                        "--config",
+                                        file.toString()))
+                        .process();
+        try {
+            OperatedCluster.await(
+                    "the logged send",
+                    () -> Files.exists(log) && Files.readString(log).contains("Ping"));
+            assertTrue(server.isAlive());
+        } finally {
+            server.destroy();
+            server.waitFor();
+        }
+    }
+
     /// The servers must exit even if the launcher is killed.
     @Tag("integration")
     @Test

@@ -329,7 +329,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
             hasOutput |= peerLink.hasFramesDue();
         }
         if (!hasOutput) {
-            if (journalWriter.isBufferFull()) {
+            if (journalWriter.isWriteDue()) {
                 journalWriter.start();
             }
             return;
@@ -370,6 +370,12 @@ public final class HostLoop implements Transport.Listener, Closeable {
             journalWriter.attach(log);
         }
         host.host.watch(listener);
+    }
+
+    /// Writes the journal whenever the step log waits for it. A simulation does not, so that
+    /// logging leaves the execution of a seed unchanged.
+    void logPromptly() {
+        journalWriter.logPromptly();
     }
 
     /// Returns the host's monotonic time in milliseconds.

@@ -28,6 +28,8 @@ final class JournalWriter {
     /// The step log that follows the journal, if there are both.
     private @Nullable StepLog stepLog;
 
+    private int maxHeldLogBytes = FLUSH_THRESHOLD_BYTES;
+
     JournalWriter(DurableHost host, Journal journal, Transport transport, Counters counters) {
         this.host = host;
         this.journal = journal;
@@ -47,9 +49,14 @@ final class JournalWriter {
         return pendingWrite != null;
     }
 
-    boolean isBufferFull() {
+    void logPromptly() {
+        maxHeldLogBytes = 0;
+    }
+
+    /// Returns whether to start a write even if no output depends on it.
+    boolean isWriteDue() {
         return host.journalBuffer().sizeBytes() > FLUSH_THRESHOLD_BYTES
-                || (stepLog != null && stepLog.heldBytes() > FLUSH_THRESHOLD_BYTES);
+                || (stepLog != null && stepLog.heldBytes() > maxHeldLogBytes);
     }
 
     /// Finishes a completed write. Returns false if one is still in progress.

@@ -154,6 +154,7 @@ public final class RunningServer implements AutoCloseable {
         var openedLog = StepLog.open(folder, setup.code().protocol(), setup.self());
         try {
             hostLoop.watch(openedLog);
+            hostLoop.logPromptly();
         } catch (UncheckedIOException e) {
             throw new IOException(
                     e.getMessage()
