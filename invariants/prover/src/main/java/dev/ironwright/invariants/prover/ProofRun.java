@@ -178,7 +178,8 @@ final class ProofRun {
                         scope.fixedBounds());
         parameters = bounds.descriptions();
         var model = SymbolicModel.of(evaluator, sizes.model(), bounds, scope.network());
-        assumptions = describeAssumptions(model, selection);
+        parameters = Values.concat(parameters, model.boundsChecks());
+assumptions = describeAssumptions(model, selection);
         var claims = translateClaims(selection, model.system(), evaluator.sources());
         var loadingFailure = ObligationSolver.loadingFailure();
         if (loadingFailure.isPresent()) {
@@ -239,7 +240,7 @@ final class ProofRun {
         var guessGroups =
                 Values.map(
                         InvariantCandidates.of(model.system()),
-                        group -> Values.filter(group, samples::satisfy));
+                        group -> Values.filter(group, samples::support));
         var requiredClaims =
                 Set.copyOf(
                         Values.filter(
@@ -282,7 +283,7 @@ final class ProofRun {
                 .forEach(name ->
                         sentences.add(
                                 "The bound " + name + " does not exceed its @Range maximum."));
-        if (model.hasBoundsChecks()) {
+        if (!model.boundsChecks().isEmpty()) {
             sentences.add("The bounds pass the checks in their constructor and in the setup.");
         }
         if (!model.system().layout().roles().isEmpty()) {

@@ -48,6 +48,7 @@ public final class Library {
 
     /// Evaluates `new type(arguments)`.
     public static Value construct(Class<?> type, List<Value> arguments) {
+if (arguments.contains(Marker.UNDEFINED)) { return Marker.UNDEFINED; }
         if (isPlainRecord(type)) {
             return new Composite(type, arguments);
         }
@@ -68,6 +69,7 @@ public final class Library {
     }
 
     public static Value callStatic(LibraryCall call) {
+if (call.isUnreachable()) { return Marker.UNDEFINED; }
         return switch (call.owner()) {
             case "Math", "Integer", "Long" -> NumberMethods.callStatic(call);
             case "Values" -> ValuesMethods.callStatic(call);
@@ -99,6 +101,7 @@ public final class Library {
 
     /// Evaluates an instance method for one alternative of its receiver.
     public static Value call(Value receiver, LibraryCall call) {
+if (call.isUnreachable()) { return Marker.UNDEFINED; }
         return switch (receiver) {
             case SymbolicCollection collection -> CollectionMethods.call(collection, call);
             case SymbolicMap map -> MapMethods.call(map, call);

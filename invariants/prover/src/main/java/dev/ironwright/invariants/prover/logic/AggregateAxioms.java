@@ -8,7 +8,7 @@ import java.util.List;
 
 /// Generates facts that are true of all finite sets, for the sets that a query counts.
 ///
-/// They are incomplete. For example, adding an element is not known to increase a size by one.
+/// They are incomplete. For example, the size of a union is not related to those of its parts.
 public final class AggregateAxioms {
 
     /// A set of known size that other sets may be subsets of: the hosts of a role.

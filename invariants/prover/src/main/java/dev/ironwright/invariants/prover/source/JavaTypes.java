@@ -1,4 +1,5 @@
 package dev.ironwright.invariants.prover.source;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
 
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
@@ -52,7 +53,10 @@ final class JavaTypes {
         if (UNSUPPORTED_PRIMITIVE_NAMES.contains(typeName)) {
             throw new UnsupportedConstructException("the type " + staticType, "Use int or long.");
         }
-        if (!isInteger(staticType)
+        if (typeName.equals("java.util.Set") || typeName.equals("java.util.List")) {
+requireCollectionKind(value, typeName.equals("java.util.Set"));
+}
+if (!isInteger(staticType)
                 || !(value instanceof Value.Scalar || value instanceof Value.Choice)) {
             return value;
         }
@@ -73,7 +77,16 @@ final class JavaTypes {
                 });
     }
 
-    static boolean isInteger(TypeMirror type) {
+    /// Library methods act on a collection according to its kind, so it must match the static type.
+private static void requireCollectionKind(Value value, boolean isSet) {
+if (value instanceof Value.Choice(var _, var ifTrue, var ifFalse)) {
+requireCollectionKind(ifTrue, isSet);
+requireCollectionKind(ifFalse, isSet);
+} else if (value instanceof SymbolicCollection collection && collection.isSet() != isSet) {
+throw new UnsupportedConstructException("a value that may be a set or a list");
+}}
+
+static boolean isInteger(TypeMirror type) {
         return switch (nameOf(type)) {
             case "int", "long", "java.lang.Integer", "java.lang.Long" -> true;
             default -> false;

@@ -1,4 +1,5 @@
 package dev.ironwright.invariants.prover.source;
+import com.sun.source.tree.CompilationUnitTree;
 
 import com.google.common.collect.Iterables;
 import com.sun.source.tree.BlockTree;
@@ -324,8 +325,15 @@ public final class SourceIndex {
                         : startOf(tree);
         return position < 0
                 ? exception
-                : exception.locatedAt(
-                        new SourceFile(unit.getSourceFile().getName(), "").simpleName(),
+                : exception.locatedAt(fileNameOf(unit),
                         (int) unit.getLineMap().getLineNumber(position));
     }
+
+/// Returns a text such as `Ring.java:12`.
+String locationOf(Tree tree) {
+var unit = pathOf(tree).getCompilationUnit();
+return fileNameOf(unit) + ":" + unit.getLineMap().getLineNumber(startOf(tree));
+}
+
+private static String fileNameOf(CompilationUnitTree unit) { return new SourceFile(unit.getSourceFile().getName(), "").simpleName(); }
 }

@@ -115,7 +115,7 @@ final class Statements {
                 yield expressions.evaluate(exit.getValue(), bindings);
             }
             case ThrowTree _ -> {
-                Failures.failByThrowStatement();
+                Failures.failByThrowStatement(sources.locationOf(statement));
                 yield Marker.UNDEFINED;
             }
             case AssertTree assertion -> {

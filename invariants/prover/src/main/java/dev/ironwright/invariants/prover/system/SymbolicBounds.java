@@ -1,4 +1,6 @@
 package dev.ironwright.invariants.prover.system;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
@@ -32,7 +34,8 @@ public final class SymbolicBounds {
     private final List<String> keptMaximums;
     private final Map<String, String> fixedSettings;
     private final List<Term> rangeConditions = new ArrayList<>();
-    private final Set<String> boundNames = new HashSet<>();
+    private final Map<String, Value> unknownsByName = new LinkedHashMap<>();
+private final Set<String> boundNames = new HashSet<>();
     private final List<String> descriptions = new ArrayList<>();
     private final Failures.Attempt<Value> construction;
 
@@ -65,10 +68,14 @@ public final class SymbolicBounds {
         return Values.append(rangeConditions, Terms.not(construction.failure()));
     }
 
-    /// Returns true if the constructor rejects some values.
-    public boolean hasConstructorChecks() {
-        return !construction.failure().isFalse();
-    }
+    /// Returns the conditions under which neither the constructor nor the setup throws.
+List<String> describeChecks(Term setupFailure) {
+var isAccepted = Terms.not(Terms.or(construction.failure(), setupFailure));
+return new BoundsConditions(type).describe(isAccepted, Failures.boundsChecks());
+}
+
+/// Returns the constructor's arguments for the bounds that are not fixed, by name.
+public Map<String, Value> unknowns() { return Collections.unmodifiableMap(unknownsByName); }
 
     /// Returns the range of each bound, such as `hosts >= 1`.
     public List<String> descriptions() {
@@ -76,15 +83,15 @@ public final class SymbolicBounds {
     }
 
     private Value construct(Class<?> recordClass) {
-        return evaluator.construct(
-                recordClass,
-                Records.components(recordClass).stream()
-                        .map(component ->
-                                component.getType().isRecord()
-                                        ? construct(component.getType())
-                                        : readBound(component))
-                        .toList());
-    }
+        var components = Records.components(recordClass);
+var arguments = Values.map(components, it -> it.getType().isRecord() ? construct(it.getType()) : readBound(it));
+var result = evaluator.construct(recordClass, arguments);
+for (int i = 0; i < components.size(); i++) {
+if (arguments.get(i) instanceof Value.Scalar argument && !argument.equals(result.field(i))) {
+descriptions.add(components.get(i).getName() + " as its constructor changes it");
+}}
+return result;
+}
 
     private Value readBound(RecordComponent component) {
         var name = component.getName();
@@ -105,7 +112,8 @@ public final class SymbolicBounds {
         var value =
                 new UnknownValues("", Map.of(), _ -> {})
                         .read(component.getGenericType(), StatePaths.ofBound(name), List.of());
-        var elements = bound.list() ? value.elements() : SymbolicCollection.of(value);
+        unknownsByName.put(name, value);
+var elements = bound.list() ? value.elements() : SymbolicCollection.of(value);
         if (bound.element().isEnum()) {
             rangeConditions.add(
                     elements.allMatch(SymbolicCollection.constantsOf(bound.element())::contains));

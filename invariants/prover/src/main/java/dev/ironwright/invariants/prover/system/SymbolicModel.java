@@ -18,9 +18,8 @@ import java.util.Optional;
 ///
 /// @param assumptions the conditions that the ranges, the constructor of the bounds and the setup
 ///     impose; the model cannot be instantiated with other values
-/// @param hasBoundsChecks whether the constructor of the bounds or the setup rejects some values
-public record SymbolicModel(
-        TransitionSystem system, List<Term> assumptions, boolean hasBoundsChecks) {
+/// @param boundsChecks the texts of the conditions that the constructor and the setup impose
+public record SymbolicModel(TransitionSystem system, SymbolicBounds bounds, List<Term> assumptions, List<String> boundsChecks) {
 
     /// Translates a model's setup and actions.
     ///
@@ -53,10 +52,7 @@ public record SymbolicModel(
                                     new TransitionSystem(evaluator, model, bounds.value(), layout);
                             var symbolicModel =
                                     new SymbolicModel(
-                                            system,
-                                            List.copyOf(assumptions),
-                                            bounds.hasConstructorChecks()
-                                                    || !setup.failure().isFalse());
+                                            system, bounds, List.copyOf(assumptions), bounds.describeChecks(setup.failure()));
                             Failures.ignored(() -> {
                                 system.findMessageClasses();
                                 return system.anyInitialState(state ->

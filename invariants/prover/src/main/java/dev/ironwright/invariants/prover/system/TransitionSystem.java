@@ -400,11 +400,18 @@ public final class TransitionSystem {
                                                         state.ghost(), Ghost.class, "after", step),
                                         state::ghost))
                         .orElse(Marker.UNDEFINED);
-        return state.withGhost(nextGhost)
+ghostClass().ifPresent(type -> requireClass(nextGhost, type));
+return state.withGhost(nextGhost)
                 .withNetwork(state.network().after(receivedPacket, sentPackets));
     }
 
-    /// Returns the condition that two states are equal, except for the order of packets.
+    /// An arbitrary state has ghost variables of the initial class, so every step must keep it.
+private static void requireClass(Value ghost, Class<?> initialClass) {
+if (ghost != Marker.UNDEFINED && !ModellingMethods.isInstance(ghost, initialClass).isTrue()) {
+throw new UnsupportedConstructException("ghost variables that change their class", "Make the ghost one record, with a component of the sealed type.");
+}}
+
+/// Returns the condition that two states are equal, except for the order of packets.
     public Term areEqual(SymbolicState first, SymbolicState second) {
         var conditions = new ArrayList<Term>();
         layout.roles()

@@ -1,4 +1,5 @@
 package dev.ironwright.invariants.prover.validation;
+import dev.ironwright.invariants.prover.system.GuessedInvariant;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.prover.library.Library;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// States of the compiled model at small and large bounds, in which formulas can be evaluated.
+/// States of the compiled model at several bounds, in which formulas can be evaluated.
 public final class Samples {
     /// The prefix of the functions of a second state.
     static final String SUCCESSOR_PREFIX = "next!";
@@ -31,14 +32,17 @@ public final class Samples {
     private final List<SampledSize> sampledSizes = new ArrayList<>();
     private final List<Interpretation> reachedStates = new ArrayList<>();
 
-    /// Takes random walks at each size.
+    private final List<Interpretation> minimalStates = new ArrayList<>();
+
+/// Takes random walks at each size.
     public Samples(TransitionSystem system, ModelSizes sizes) {
         this.system = system;
-        sizes.small().forEach(size -> sample(size, false));
-        sizes.large().forEach(size -> sample(size, true));
+        sizes.small().forEach(size -> sample(size, false, reachedStates));
+sizes.minimal().forEach(size -> sample(size, false, minimalStates));
+        sizes.large().forEach(size -> sample(size, true, reachedStates));
     }
 
-    private void sample(ModelSizes.SizedInstance size, boolean isLarge) {
+    private void sample(ModelSizes.SizedInstance size, boolean isLarge, List<Interpretation> states) {
         StateSampler sampler;
         try {
             sampler =
@@ -57,7 +61,7 @@ public final class Samples {
         sampler.reachedStates().stream()
                 .distinct()
                 .forEach(state ->
-                        reachedStates.add(
+                        states.add(
                                 interpret(sampledSize, new Aggregates(), Map.of("", state))));
     }
 
@@ -71,9 +75,17 @@ public final class Samples {
     }
 
     /// Returns false if a reached state violates a state invariant, which then cannot be proved.
-    public boolean satisfy(Property invariant) {
+    /// The minimal bounds are left to the solver, whose failure names the step.
+public boolean satisfy(Property invariant) { return allSatisfy(reachedStates, invariant); }
+
+/// Returns true if a guess holds in all reached states, so that validation can rely on it.
+public boolean support(GuessedInvariant guess) {
+return allSatisfy(Values.concat(minimalStates, reachedStates), guess);
+}
+
+private boolean allSatisfy(List<Interpretation> states, Property invariant) {
         var formula = invariant.holdsIn(system.arbitraryState("", Map.of()));
-        return reachedStates.stream()
+        return states.stream()
                 .allMatch(state -> {
                     Translation.checkDeadline();
                     return state.satisfies(formula);

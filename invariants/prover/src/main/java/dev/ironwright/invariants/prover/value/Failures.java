@@ -1,4 +1,6 @@
 package dev.ironwright.invariants.prover.value;
+import java.util.Set;
+import java.util.LinkedHashSet;
 
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
@@ -23,7 +25,8 @@ public final class Failures {
     /// The result of an evaluation, and the condition under which it throws instead.
     public record Attempt<T>(T result, Term failure) {}
 
-    private Term failure = Terms.FALSE;
+    private final Set<String> boundsChecks = new LinkedHashSet<>();
+private Term failure = Terms.FALSE;
     private Term pathCondition = Terms.TRUE;
     private Mode mode = Mode.POSSIBLE;
     private boolean isInSetup;
@@ -38,9 +41,12 @@ public final class Failures {
         }
     }
 
-    /// Records that a `throw` statement is executed.
-    public static void failByThrowStatement() {
-        var failures = Translation.failures();
+    /// Returns the locations of the `throw` statements that reject some bounds.
+public static List<String> boundsChecks() { return List.copyOf(Translation.failures().boundsChecks); }
+
+/// Records that the `throw` statement at a location is executed.
+public static void failByThrowStatement(String location) { var failures = Translation.failures();
+if (failures.mode == Mode.CERTAIN) { failures.boundsChecks.add(location); }
         if (failures.mode != Mode.NONE) {
             failures.add(Terms.TRUE);
         }

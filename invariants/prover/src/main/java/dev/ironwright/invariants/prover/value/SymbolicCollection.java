@@ -355,7 +355,10 @@ public final class SymbolicCollection implements Value {
 
     /// Adds an element to a set, or to the end of a list.
     public SymbolicCollection plus(Value element) {
-        return isSet ? setOf(concat(of(element)).matchQuery) : concat(of(element));
+        var appended = concat(of(element));
+if (!isSet) { return appended; }
+var distinct = concat(of(element).filter(it -> Terms.not(contains(it))));
+return new SymbolicCollection(true, appended.matchQuery, distinct.countQuery, null);
     }
 
     /// Removes an element from a set.

@@ -196,7 +196,7 @@ public final class UnknownValues {
             return Failures.exists(
                     variables,
                     relation.apply(row),
-                    () -> Terms.and(isCanonical, condition.test(element)));
+                    () -> Failures.and(isCanonical, () -> condition.test(element)));
         });
     }
 
