@@ -5,6 +5,7 @@ import com.google.common.base.Suppliers;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
@@ -27,7 +28,6 @@ import dev.ironwright.invariants.induction.solver.SolverResult;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Environment;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 /// Explains counterexamples to induction: the parts that matter, whether they are reachable, and a
 /// lemma that excludes them.
 final class CounterexampleDiagnosis {
-    private static final Duration SUGGESTION_TIME_LIMIT = Duration.ofSeconds(10);
+    private static final long SUGGESTION_WORK = Work.ofSeconds(10);
 
     private static final int MAX_TRAINING_INSTANCES = 12;
     private static final int MAX_LEMMA_CANDIDATES = 4;
@@ -114,7 +114,7 @@ final class CounterexampleDiagnosis {
                 .removeIf(counterexample ->
                         counterexample.reachability() instanceof ReachabilityResult.Reachable);
         HangGuard.runWithinBudget(
-                reachability.budget().subBudget(SUGGESTION_TIME_LIMIT),
+                reachability.budget().subBudget(SUGGESTION_WORK),
                 () ->
                         counterexamplesByFailure.forEach((failure, counterexample) ->
                                 resultConsumer.accept(

@@ -5,6 +5,7 @@ import com.google.common.base.Suppliers;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.counterexample.ReachabilitySearch;
@@ -38,7 +39,8 @@ import java.util.stream.Stream;
 /// Decides the proof obligations of an induction check, and records each result as it is found.
 final class ObligationChecker {
     private static final int MAX_DOMAIN_WIDENINGS = 12;
-    private static final int WIDENING_TIME_DIVISOR = 4;
+    private static final int WIDENING_WORK_DIVISOR = 4;
+    private static final long WORK_PER_CLAIM = Work.ofSeconds(60);
 
     private final Instance instance;
     private final InductionRequest request;
@@ -83,16 +85,14 @@ final class ObligationChecker {
                 .forEach(claimName ->
                         pendingTasks.add(() -> checkImplication(hypothesis, replayer, claimName)));
         // A hard obligation must not use up the time of the easy ones.
-        pendingTasks.removeIf(task ->
-                HangGuard.runWithinBudget(
-                        budget.subBudget(request.limits().timeLimitPerClaim()), task));
+        pendingTasks.removeIf(
+                task -> HangGuard.runWithinBudget(budget.subBudget(WORK_PER_CLAIM), task));
         pendingTasks.forEach(Runnable::run);
 
         if (request.computesDependencies()) {
             listener.onProgress(0, 0, "dependencies between invariants");
             HangGuard.runWithinBudget(
-                    budget.subBudget(request.limits().timeLimitPerClaim()),
-                    () -> computeDependencies(hypothesis));
+                    budget.subBudget(WORK_PER_CLAIM), () -> computeDependencies(hypothesis));
         }
         if (results.buildReport().isInductive()) {
             checkOtherRefinements(hypothesis, replayer);
@@ -107,11 +107,12 @@ final class ObligationChecker {
 
     /// Builds the induction hypothesis, enlarging the inferred value domains until no step
     /// produces a value outside them. Stops early if a step violates an invariant, or if a
-    /// size or time limit is reached.
+    /// size or work limit is reached.
     private InductionHypothesis hypothesisWithClosedDomains() {
         var observedValues = new ObservedValues(stateSample);
         var hypothesis = buildHypothesis(observedValues);
-        var wideningBudget = budget.subBudget(budget.remaining().dividedBy(WIDENING_TIME_DIVISOR));
+        var wideningBudget =
+                budget.subBudget(request.limits().plannedWork() / WIDENING_WORK_DIVISOR);
         for (int wideningRound = 0;
                 wideningRound < MAX_DOMAIN_WIDENINGS && !wideningBudget.isExhausted();
                 wideningRound++) {
@@ -284,7 +285,7 @@ final class ObligationChecker {
                 listener.onProgress(0, 0, "refinement " + claim.name());
                 var obligation = new ClaimObligation(claim.name(), Optional.empty());
                 HangGuard.runWithinBudget(
-                        budget.subBudget(request.limits().timeLimitPerClaim()),
+                        budget.subBudget(WORK_PER_CLAIM),
                         () ->
                                 results.recordRefinement(
                                         claim.name(),

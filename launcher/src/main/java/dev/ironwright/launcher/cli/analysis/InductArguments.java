@@ -114,7 +114,8 @@ record InductArguments(
                         ? InductionCheck.candidateInvariantNames(model)
                         : invariantNames,
                 propertyNames,
-                searchPlan.withMaxTime(timeLeft));
+                searchPlan.withMaxTime(timeLeft),
+                limits.totalTimeLimit());
     }
 
     private static void requireClaimsExist(Model model, List<String> claimNames) {
@@ -157,7 +158,8 @@ record InductArguments(
                 propertyNames.isEmpty()
                         ? InductionCheck.candidateInvariantNames(model)
                         : propertyNames,
-                searchPlan.withMaxTime(timeLeft));
+                searchPlan.withMaxTime(timeLeft),
+                limits.totalTimeLimit());
     }
 
     static OptionSpec expectOption() {

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-/// Runs an induction check within its time budget and under a [Watchdog]. Induction runs actions
+/// Runs an induction check within its budget and under a [Watchdog]. Induction runs actions
 /// on unreachable states, where they may loop forever.
 public final class HangGuard {
 
@@ -70,7 +70,8 @@ public final class HangGuard {
         if (hangingSite.isPresent()) {
             throw hangError(hangingSite.get()).asException();
         }
-        pollsPastDeadline += budget.isExhausted() ? 1 : 0;
+        // A task that is out of work stops itself, at a point that does not depend on timing.
+        pollsPastDeadline += budget.isTimedOutOrCancelled() ? 1 : 0;
         return pollsPastDeadline < GRACE_POLL_COUNT;
     }
 
@@ -87,8 +88,15 @@ public final class HangGuard {
 
     /// Aborts the current task if its budget is exhausted.
     public static void checkDeadline() {
+        Work.POLL.charge(1);
         if (isBudgetExhausted()) {
             throw new BudgetExhaustedError();
+        }
+    }
+
+    static void charge(long work) {
+        if (CURRENT_BUDGET.isBound()) {
+            CURRENT_BUDGET.get().charge(work);
         }
     }
 
@@ -104,6 +112,7 @@ public final class HangGuard {
             return modelCall.get();
         }
         checkDeadline();
+        Work.MODEL_CALL.charge(1);
         return CURRENT_WATCHDOG.get().runWatched(siteSupplier, modelCall);
     }
 

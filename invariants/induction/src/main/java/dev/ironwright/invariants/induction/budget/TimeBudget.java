@@ -1,10 +1,13 @@
 package dev.ironwright.invariants.induction.budget;
 
+import com.google.common.math.LongMath;
+
 import dev.ironwright.explorer.Control;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 
-/// Tracks the time remaining for an induction check, or for one of its proof obligations.
+/// Tracks the time and [Work] remaining for an induction check, or for one of its phases.
 public final class TimeBudget {
 
     private static final Duration MIN_REMAINING_TIME = Duration.ofMillis(1);
@@ -12,31 +15,63 @@ public final class TimeBudget {
     private final Control control;
     private final long startNanos;
     private final Duration maxElapsed;
+    private final long maxWork;
+
+    /// Shared with all sub-budgets. Only the thread of the task writes it.
+    private final AtomicLong spentWork;
 
     /// Creates a budget that starts now.
     public TimeBudget(InductionLimits limits, Control control) {
-        this(control, System.nanoTime(), limits.totalTimeLimit());
+        this(
+                control,
+                System.nanoTime(),
+                limits.totalTimeLimit(),
+                limits.maxWork(),
+                new AtomicLong());
     }
 
-    private TimeBudget(Control control, long startNanos, Duration maxElapsed) {
+    private TimeBudget(
+            Control control,
+            long startNanos,
+            Duration maxElapsed,
+            long maxWork,
+            AtomicLong spentWork) {
         this.control = control;
         this.startNanos = startNanos;
         this.maxElapsed = maxElapsed;
+        this.maxWork = maxWork;
+        this.spentWork = spentWork;
     }
 
-    /// Returns a shorter budget that starts now and ends no later than this one.
-    public TimeBudget subBudget(Duration maxDuration) {
-        var deadline = elapsed().plus(maxDuration);
+    /// Returns a budget that ends after some further work, and no later than this one.
+    public TimeBudget subBudget(long work) {
         return new TimeBudget(
-                control, startNanos, deadline.compareTo(maxElapsed) < 0 ? deadline : maxElapsed);
+                control,
+                startNanos,
+                maxElapsed,
+                Math.min(maxWork, LongMath.saturatedAdd(spentWork(), work)),
+                spentWork);
+    }
+
+    /// Returns the work of the whole check so far.
+    public long spentWork() {
+        return spentWork.getOpaque();
+    }
+
+    void charge(long work) {
+        spentWork.setOpaque(spentWork() + work);
     }
 
     public Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
-    /// Returns whether the time has run out or the check was cancelled.
+    /// Returns whether the work or the time has run out, or the check was cancelled.
     public boolean isExhausted() {
+        return spentWork() >= maxWork || isTimedOutOrCancelled();
+    }
+
+    boolean isTimedOutOrCancelled() {
         return control.stopped() || !maxElapsed.minus(elapsed()).isPositive();
     }
 
@@ -59,8 +94,8 @@ public final class TimeBudget {
         if (control.stopped()) {
             return "the check was interrupted";
         }
-        return isExhausted()
+        return isTimedOutOrCancelled()
                 ? "the time limit was reached. Increase --max-time, or choose smaller bounds"
-                : "a solver call timed out. Choose smaller bounds";
+                : "the work limit was reached. Choose smaller bounds";
     }
 }

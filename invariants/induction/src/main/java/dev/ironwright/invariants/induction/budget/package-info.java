@@ -1,4 +1,4 @@
-/// Size limits, time limits and cancellation for induction checks. See [TimeBudget].
+/// Size, time and work limits and cancellation for induction checks. See [TimeBudget].
 @NullMarked
 package dev.ironwright.invariants.induction.budget;
 

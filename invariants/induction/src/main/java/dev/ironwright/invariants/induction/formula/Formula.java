@@ -4,6 +4,8 @@ import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.invariants.induction.budget.Work;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.BitSet;
@@ -95,10 +97,12 @@ public final class Formula {
     }
 
     public static Formula and(List<Formula> operands) {
+        Work.FORMULA_NODE.charge(1);
         return combine(Operator.AND, operands, TRUE, FALSE);
     }
 
     public static Formula or(List<Formula> operands) {
+        Work.FORMULA_NODE.charge(1);
         return combine(Operator.OR, operands, FALSE, TRUE);
     }
 

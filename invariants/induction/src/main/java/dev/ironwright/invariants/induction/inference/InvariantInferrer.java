@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.induction.inference;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Streams;
 
 import dev.ironwright.explorer.Trace;
@@ -8,6 +7,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.counterexample.ReachabilitySearch;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
@@ -23,7 +23,6 @@ import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
 /// properties in increasingly rich languages, and tests the lemmas at other bounds.
 public final class InvariantInferrer {
     private static final long FIRST_SEARCH_MAX_STATES = 100_000;
-    private static final Duration MIN_OPTIONAL_PHASE_TIME = Duration.ofSeconds(15);
+    private static final long MIN_OPTIONAL_PHASE_WORK = Work.ofSeconds(15);
     private static final int MAX_TRAINING_STATES = 80_000;
 
     private static final int MAX_RETRIES = 2;
@@ -310,14 +309,13 @@ public final class InvariantInferrer {
         return result;
     }
 
-    /// Runs a task that only improves the presentation, for a fraction of the time spent so far.
+    /// Runs a task that only improves the presentation, for a fraction of the work done so far.
     /// Returns whether it finished.
     private boolean runOptionalPhase(String description, Runnable task) {
         progressListener.accept(description);
-        var timeLimit = Comparators.max(MIN_OPTIONAL_PHASE_TIME, budget.elapsed().dividedBy(4));
+        long work = Math.max(MIN_OPTIONAL_PHASE_WORK, budget.spentWork() / 4);
         return HangGuard.runWithinBudget(
-                budget.subBudget(Comparators.min(timeLimit, budget.remaining().dividedBy(4))),
-                task);
+                budget.subBudget(Math.min(work, request.limits().plannedWork() / 8)), task);
     }
 
     /// Adapts the inferred lemmas to larger instances of the model, removes unneeded lemmas,

@@ -1,7 +1,5 @@
 package dev.ironwright.invariants.induction.inference;
 
-import com.google.common.collect.Comparators;
-
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
@@ -13,7 +11,6 @@ import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.protocols.model.Instance;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +25,8 @@ import java.util.function.Supplier;
 /// general. If a larger instance has none in that language, the next language is tried.
 final class LemmaGeneralizer {
     static final int MAX_PROVERS = 12;
-    private static final int TIME_LIMIT_DIVISOR = 40;
-    private static final int RICHER_LANGUAGE_TIME_FACTOR = 3;
+    private static final int PLANNED_WORK_DIVISOR = 40;
+    private static final int RICHER_LANGUAGE_WORK_FACTOR = 3;
     private static final int MAX_DOMAIN_VALUES = 5_000;
     private static final int MAX_ASSIGNMENTS = 10_000_000;
 
@@ -62,16 +59,14 @@ final class LemmaGeneralizer {
     /// @param richerSearches the searches in the remaining languages
     InductiveLemmas extendToLargerInstances(
             List<Supplier<InvariantStrengthening>> richerSearches, TimeBudget budget) {
-        var timeLimit =
-                Comparators.max(
-                        request.limits().totalTimeLimit().dividedBy(TIME_LIMIT_DIVISOR),
-                        budget.elapsed());
-        runWithTimeLimit(
-                timeLimit,
+        long work =
+                Math.max(request.limits().plannedWork() / PLANNED_WORK_DIVISOR, budget.spentWork());
+        runWithWorkLimit(
+                work,
                 budget,
                 () -> extendToLargerInstances(bestResult.search(), bestResult.provers()));
-        runWithTimeLimit(
-                timeLimit.multipliedBy(RICHER_LANGUAGE_TIME_FACTOR),
+        runWithWorkLimit(
+                work * RICHER_LANGUAGE_WORK_FACTOR,
                 budget,
                 () -> {
                     for (var search : richerSearches) {
@@ -84,10 +79,9 @@ final class LemmaGeneralizer {
         return bestResult;
     }
 
-    private static void runWithTimeLimit(Duration timeLimit, TimeBudget budget, Runnable task) {
+    private void runWithWorkLimit(long work, TimeBudget budget, Runnable task) {
         HangGuard.runWithinBudget(
-                budget.subBudget(Comparators.min(timeLimit, budget.remaining().dividedBy(3))),
-                task);
+                budget.subBudget(Math.min(work, request.limits().plannedWork() / 5)), task);
     }
 
     private void extendToLargerInstances(
@@ -132,7 +126,8 @@ final class LemmaGeneralizer {
                         MAX_DOMAIN_VALUES,
                         MAX_ASSIGNMENTS,
                         requestedLimits.totalTimeLimit(),
-                        requestedLimits.timeLimitPerClaim());
+                        requestedLimits.maxWork(),
+                        requestedLimits.plannedWork());
         var observedValues = new ObservedValues(() -> sample);
         try {
             observedValues.splitLike(firstProver.problem().space(), sample.instance());

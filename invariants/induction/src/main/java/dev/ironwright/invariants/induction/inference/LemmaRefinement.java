@@ -1,15 +1,15 @@
 package dev.ironwright.invariants.induction.inference;
 
-import com.google.common.collect.Comparators;
+import com.google.common.math.LongMath;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.inference.LemmaGeneralizer.InductiveLemmas;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.model.Instance;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,10 +26,10 @@ import java.util.function.Supplier;
 /// Alternates between attempting a proof for all bounds, and learning from the bounds at which
 /// the lemmas are false or not inductive.
 ///
-/// Either can be far more expensive than the other. Learning therefore runs in time slices,
+/// Either can be far more expensive than the other. Learning therefore runs in slices of work,
 /// which grow after each failed proof.
 final class LemmaRefinement {
-    private static final Duration MIN_TIME_SLICE = Duration.ofSeconds(3);
+    private static final long MIN_SLICE = Work.ofSeconds(3);
     private static final int MAX_ROUNDS_WITHOUT_PROGRESS = 2;
 
     private final InstanceSamples samples;
@@ -68,7 +68,7 @@ final class LemmaRefinement {
             ProofTarget target,
             Predicate<InductiveLemmas> isProved,
             TimeBudget budget) {
-        var timeSlice = Comparators.max(MIN_TIME_SLICE, budget.elapsed().dividedBy(2));
+        long slice = Math.max(MIN_SLICE, budget.spentWork() / 2);
         var exploredInstances = new ArrayList<>(firstInstances);
         var attemptedLemmas = new HashSet<Set<Lemma>>();
         for (int round = 0, idleRounds = 0; idleRounds < MAX_ROUNDS_WITHOUT_PROGRESS; round++) {
@@ -79,9 +79,9 @@ final class LemmaRefinement {
             }
             boolean hasFinished =
                     HangGuard.runWithinBudget(
-                            budget.subBudget(timeSlice),
+                            budget.subBudget(slice),
                             () -> learn(exploredInstances, target.nearbyInstances()));
-            timeSlice = timeSlice.multipliedBy(2);
+            slice = LongMath.saturatedMultiply(slice, 2);
             if (samples.hasViolation() || (hasFinished && refutedInstance.isPresent())) {
                 break;
             }
@@ -108,8 +108,7 @@ final class LemmaRefinement {
         progressListener.accept("removing lemmas that are not needed");
         var pruning = new LemmaPruning(candidate.provers(), candidate.lemmas());
         HangGuard.runWithinBudget(
-                budget.subBudget(Comparators.max(MIN_TIME_SLICE, budget.elapsed().dividedBy(5))),
-                pruning::run);
+                budget.subBudget(Math.max(MIN_SLICE, budget.spentWork() / 5)), pruning::run);
         candidate =
                 new InductiveLemmas(
                         candidate.search(),

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.induction.lemma;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.formula.VariableRange;
@@ -152,6 +153,7 @@ public final class Lemma {
     /// Returns whether all the given literals hold. Evaluates every literal, even after a
     /// false one, so that an exception from a model method in any literal is detected.
     static boolean allHold(List<Literal> selectedLiterals, VariableBinding binding) {
+        Work.LEMMA_BINDING.charge(1);
         boolean allLiteralsHold = true;
         for (var literal : selectedLiterals) {
             allLiteralsHold &= literal.holds(binding);

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.VariableRange;
 import dev.ironwright.invariants.induction.sample.StateSample;
@@ -227,7 +228,9 @@ final class LemmaSignature {
             FactTable facts, int[][] valueIndices, Set<Long> visitedAssignments) {
         HangGuard.checkDeadline();
         binding.set(VariableBinding.BOUNDS_VARIABLE_INDEX, facts.instance().bounds());
-        return recordTruthVectors(axes(facts), valueIndices, 0, 0, visitedAssignments);
+        int visitCount = recordTruthVectors(axes(facts), valueIndices, 0, 0, visitedAssignments);
+        Work.VISITED_BINDING.charge(visitCount);
+        return visitCount;
     }
 
     private int recordTruthVectors(
@@ -268,6 +271,7 @@ final class LemmaSignature {
     }
 
     private long[] truthVector() {
+        Work.ATOM_EVALUATION.charge(atoms.size());
         var truthVector = new long[Math.ceilDiv(atoms.size(), Long.SIZE)];
         for (int i = 0; i < atoms.size(); i++) {
             truthVector[i / Long.SIZE] |= atoms.get(i).holds(binding) ? 1L << i : 0;

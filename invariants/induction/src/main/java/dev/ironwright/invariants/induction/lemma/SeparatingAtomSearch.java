@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.induction.lemma;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.Work;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ final class SeparatingAtomSearch {
         List<Integer> solution = List.of();
         while (atomsByConstraint.size() < MAX_CONSTRAINTS) {
             HangGuard.checkDeadline();
+            Work.VECTOR_COMPARISON.charge(seenVectors.size());
             var closestVector = closestUnseparatedVector(seenVectors, solution);
             if (closestVector.isEmpty()) {
                 return Optional.of(solution);
@@ -130,6 +132,7 @@ final class SeparatingAtomSearch {
     /// Removes dominated atoms from the search. An atom is dominated if another atom costs no
     /// more and satisfies every constraint that the first one satisfies.
     private void banDominatedAtoms() {
+        Work.ATOM_RANKING.charge(atomCosts.length);
         var undominatedAtoms = new ArrayList<Integer>();
         Arrays.fill(isBanned, true);
         IntStream.range(0, atomCosts.length)
@@ -172,6 +175,7 @@ final class SeparatingAtomSearch {
         if (atomsLeft == 0 || ++visitedNodeCount > MAX_SEARCH_NODES) {
             return;
         }
+        Work.HITTING_SET_NODE.charge(1);
         var triedAtoms = new ArrayList<Integer>();
         for (int atomIndex : firstUnsatisfiedConstraint(satisfiedLowBits, satisfiedHighBits)) {
             if (!isBanned[atomIndex]) {

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.induction.sample;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.protocols.model.Instance;
@@ -100,6 +101,7 @@ public final class StateSample implements FactTable {
         for (int factId : factIds) {
             statesByFact.get(factId).set(factIdsByState.size());
         }
+        Work.SAMPLED_FACT.charge(factIds.length);
         factIdsByState.add(factIds);
         states.add(state);
         if (violatingState.isEmpty() && walker.violatesInvariant(state)) {

@@ -11,6 +11,7 @@ import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
 import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.protocols.At;
@@ -103,6 +104,7 @@ public final class StateWalker implements FactTable {
                 }
             }
         }
+        Work.SAMPLED_SUCCESSOR.charge(successors.size());
         return successors;
     }
 

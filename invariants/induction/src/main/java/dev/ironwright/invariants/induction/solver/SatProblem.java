@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.induction.solver;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.Work;
 
 import org.sat4j.core.VecInt;
 import org.sat4j.minisat.SolverFactory;
@@ -25,6 +26,8 @@ final class SatProblem {
     private final int trueLiteral;
 
     private long conflictsLeft;
+    private long chargedPropagations;
+    private long chargedInspections;
 
     SatProblem() {
         // Choosing a value settles a variable of the model, whereas excluding one settles little.
@@ -39,6 +42,7 @@ final class SatProblem {
                     // Expiring in `conflictFound` would remove a counter that Sat4j then uses.
                     @Override
                     public void backjump(int decisionLevel) {
+                        chargeSearch();
                         if (--conflictsLeft < 0 || HangGuard.isBudgetExhausted()) {
                             solver.expireTimeout();
                         }
@@ -61,6 +65,7 @@ final class SatProblem {
     }
 
     void addClause(int... literals) {
+        Work.SAT_CLAUSE.charge(1);
         try {
             solver.addClause(new VecInt(literals.clone()));
         } catch (ContradictionException e) {
@@ -134,9 +139,18 @@ final class SatProblem {
             HangGuard.checkDeadline();
             return Optional.empty();
         } finally {
+            chargeSearch();
             // Discards this call's conflict counter, which Sat4j would otherwise keep updating.
             solver.expireTimeout();
         }
+    }
+
+    private void chargeSearch() {
+        var statistics = solver.getStats();
+        Work.SAT_PROPAGATION.charge(statistics.getPropagations() - chargedPropagations);
+        Work.SAT_INSPECTION.charge(statistics.getInspects() - chargedInspections);
+        chargedPropagations = statistics.getPropagations();
+        chargedInspections = statistics.getInspects();
     }
 
     /// Returns the value of a variable in the last solution.

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.induction.solver;
 
 import com.google.common.primitives.Ints;
 
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.domain.GlobalStateConverter;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
@@ -108,6 +109,7 @@ public final class StepSolver {
 
     /// Evaluates a query in one state, without the solver.
     public Optional<FactStep> evaluateInState(SolverQuery query, BitSet state) {
+        Work.QUERY_EVALUATION.charge(1);
         return transitions
                 .stepsOrState(state, query.allowedActions())
                 .filter(step -> step.satisfies(query.goal()))

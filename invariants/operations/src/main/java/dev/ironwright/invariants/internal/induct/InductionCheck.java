@@ -12,6 +12,7 @@ import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -20,14 +21,24 @@ import java.util.function.Consumer;
 ///
 /// @param propertyNames other claims that the invariants must imply
 /// @param searchPlan the time limit, and the limits of the search that finds the reachable states
+/// @param requestedTime the time limit before the time for loading was deducted
 public record InductionCheck(
         Instance instance,
         List<String> invariantNames,
         List<String> propertyNames,
-        Plan searchPlan) {
+        Plan searchPlan,
+        Duration requestedTime) {
 
     /// The default state limit of the search for reachable states.
     public static final long DEFAULT_MAX_STATES = 2_000_000;
+
+    public InductionCheck(
+            Instance instance,
+            List<String> invariantNames,
+            List<String> propertyNames,
+            Plan searchPlan) {
+        this(instance, invariantNames, propertyNames, searchPlan, searchPlan.maxTime());
+    }
 
     /// Returns the names of the claims that can be part of an inductive invariant.
     public static List<String> candidateInvariantNames(Model model) {
@@ -42,7 +53,9 @@ public record InductionCheck(
                 new InductionRequest(
                         invariantNames,
                         propertyNames,
-                        InductionLimits.DEFAULT.withTotalTimeLimit(searchPlan.maxTime()),
+                        InductionLimits.DEFAULT
+                                .withTotalTimeLimit(searchPlan.maxTime())
+                                .plannedFor(requestedTime),
                         searchPlan);
         return Induction.decide(
                 instance,

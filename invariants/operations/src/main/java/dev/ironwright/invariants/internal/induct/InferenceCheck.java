@@ -28,8 +28,18 @@ import java.util.function.Consumer;
 /// into the model and checked by induction, as a user would check them.
 ///
 /// @param searchPlan the time limit, and the limits of the search for a violation
+/// @param requestedTime the time limit before the time for loading was deducted
 public record InferenceCheck(
-        Loaded loadedModel, Instance instance, List<String> propertyNames, Plan searchPlan) {
+        Loaded loadedModel,
+        Instance instance,
+        List<String> propertyNames,
+        Plan searchPlan,
+        Duration requestedTime) {
+
+    public InferenceCheck(
+            Loaded loadedModel, Instance instance, List<String> propertyNames, Plan searchPlan) {
+        this(loadedModel, instance, propertyNames, searchPlan, searchPlan.maxTime());
+    }
 
     public InferenceResult run(Control control, Consumer<String> progressListener) {
         var stopwatch = Stopwatch.createStarted();
@@ -37,7 +47,9 @@ public record InferenceCheck(
         var request =
                 new InferenceRequest(
                         propertyNames,
-                        InductionLimits.DEFAULT.withTotalTimeLimit(searchPlan.maxTime()),
+                        InductionLimits.DEFAULT
+                                .withTotalTimeLimit(searchPlan.maxTime())
+                                .plannedFor(requestedTime),
                         searchPlan,
                         type -> lemmaSource.filter(it -> it.importsType(type)).isPresent());
         var outcome = Induction.infer(instance, request, control, progressListener);
@@ -108,7 +120,9 @@ public record InferenceCheck(
                 new InductionRequest(
                         invariantNames,
                         List.of(),
-                        InductionLimits.DEFAULT.withTotalTimeLimit(remainingTime),
+                        InductionLimits.DEFAULT
+                                .withTotalTimeLimit(remainingTime)
+                                .plannedFor(requestedTime),
                         searchPlan.withMaxTime(remainingTime),
                         false);
         return Induction.decide(instanceWithLemmas, request, control, Induction.Listener.SILENT);

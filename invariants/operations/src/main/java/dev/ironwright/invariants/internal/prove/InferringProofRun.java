@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.internal.prove;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
 
 import dev.ironwright.explorer.Control;
@@ -33,7 +32,6 @@ import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +42,6 @@ import java.util.function.Consumer;
 /// any others, so the inference is not trusted. The model's other claims are never assumed.
 final class InferringProofRun {
     private static final List<Integer> LARGE_SIZES = List.of(8, 12);
-    private static final Duration MIN_ATTEMPT_TIME = Duration.ofMinutes(1);
     private static final Plan SEARCH_PLAN = Plan.DEFAULT.withWorkers(1).withMaxStates(100_000);
 
     private final Loaded loadedModel;
@@ -146,15 +143,10 @@ final class InferringProofRun {
                 .orElseThrow(() -> new InductionException("the model's source is unavailable"));
     }
 
+    /// Runs the prover, which limits the work of each solver query.
     private Attempt attempt(List<InferredLemma> lemmas, Stage stage) {
         var model =
                 lemmas.isEmpty() ? loadedModel : inserter().compileWithLemmas(loadedModel, lemmas);
-        var timeLimit = budget.remaining();
-        if (stage == Stage.INTERMEDIATE) {
-            timeLimit =
-                    Comparators.min(
-                            timeLimit, Comparators.max(MIN_ATTEMPT_TIME, timeLimit.dividedBy(3)));
-        }
         var strategy =
                 new ProofRequest.Strategy(
                         Optional.of(Values.map(lemmas, InferredLemma::name)),
@@ -166,7 +158,7 @@ final class InferringProofRun {
                         request.scope(),
                         request.seed(),
                         request.emitDirectory().filter(_ -> stage == Stage.LAST),
-                        timeLimit,
+                        budget.remaining(),
                         strategy);
         var prefix = "with " + TextFormat.formatCount(lemmas.size(), "lemma") + ": ";
         var attempt =

@@ -1,0 +1,55 @@
+package dev.ironwright.invariants.induction.budget;
+
+import com.google.common.math.LongMath;
+
+import java.time.Duration;
+
+/// The operations that count against a work limit. Unlike time, their number does not depend
+/// on the machine or its load.
+///
+/// Each has a fixed cost, which approximates its CPU time in nanoseconds, including that of the
+/// surrounding code.
+public enum Work {
+    MODEL_CALL(500),
+    /// A poll of the budget, which stands for the loops that count nothing else.
+    POLL(300),
+    SAMPLED_SUCCESSOR(500),
+    SAMPLED_FACT(100),
+    SAT_CLAUSE(500),
+    SAT_PROPAGATION(100),
+    SAT_INSPECTION(20),
+    /// The evaluation of a solver query in one state.
+    QUERY_EVALUATION(10_000),
+    FORMULA_NODE(500),
+    /// The evaluation of a lemma's literals for one binding.
+    LEMMA_BINDING(100),
+    VISITED_BINDING(50),
+    ATOM_EVALUATION(20),
+    VECTOR_COMPARISON(5),
+    /// The ranking of an atom for a hitting set.
+    ATOM_RANKING(100),
+    HITTING_SET_NODE(200);
+
+    private static final long UNITS_PER_MILLISECOND = 1_000_000;
+
+    private final int cost;
+
+    Work(int cost) {
+        this.cost = cost;
+    }
+
+    /// Returns the work that an idle core typically does in a given time.
+    public static long of(Duration time) {
+        return LongMath.saturatedMultiply(time.toMillis(), UNITS_PER_MILLISECOND);
+    }
+
+    public static long ofSeconds(long seconds) {
+        return of(Duration.ofSeconds(seconds));
+    }
+
+    /// Charges operations to the budget of the current task, if any. The task is aborted only by
+    /// its next [HangGuard#checkDeadline], so this is safe in the middle of an update.
+    public void charge(long count) {
+        HangGuard.charge(cost * count);
+    }
+}
