@@ -286,7 +286,7 @@ class SimulatedServicesTest {
                             }
                         });
         var message = failure.getMessage();
-        assertTrue(message.startsWith("the simulation with seed "), message);
+        assertTrue(message.contains("no order explains"), message);
         var steps = message.substring(message.lastIndexOf(' ') + 1);
         var conform = Run.of("conform", steps, "--set", "clients=get x,get x,get x");
         assertEquals(17, conform.exit(), () -> conform.out() + conform.err());
