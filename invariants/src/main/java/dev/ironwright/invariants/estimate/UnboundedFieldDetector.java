@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /// Heuristically finds the counters and collections that make a state space infinite.
 ///
@@ -38,6 +39,8 @@ public final class UnboundedFieldDetector {
 
     private static final long TIMEOUT_NANOS = 1_000_000_000;
 
+    private static final ScopedValue<Boolean> IS_DISABLED = ScopedValue.newInstance();
+
     private final Tables transitionTables;
     private final Monitor claimMonitor;
     private final Row[] transitionRows;
@@ -53,11 +56,19 @@ public final class UnboundedFieldDetector {
         successor = new Arrival(transitionTables.width());
     }
 
+    /// Runs searches whose forecasts are not read. The detection can take far longer than a small
+    /// search.
+    public static <T> T disabledDuring(Supplier<T> searches) {
+        return ScopedValue.where(IS_DISABLED, true).call(searches::get);
+    }
+
     /// Adds the fields that grow without bound, if any, to the report of a search that a
     /// limit stopped.
     public static Report addForecast(Report report) {
         var forecast = report.remarks().forecast();
-        if (!(report.verdict() instanceof Verdict.HoldsWithin) || forecast.isEmpty()) {
+        if (!(report.verdict() instanceof Verdict.HoldsWithin)
+                || forecast.isEmpty()
+                || IS_DISABLED.isBound()) {
             return report;
         }
         var growingFieldNames = findGrowingFieldsWithTimeout(report.instance());

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.reading;
 
+import com.google.common.collect.MapMaker;
+
 import dev.ironwright.protocols.internal.collect.ValueOrder;
 
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The copy links only to itself and to libraries that are known to access a record through its
 /// methods. Any other class fails to load, so no read can go unrecorded.
 final class InstrumentingLoader extends ModelCopyLoader implements ValueOrder.ReadObserver {
+    /// Every search of a model needs the same class files.
+    private static final Map<Class<?>, byte[]> INSTRUMENTED_FILES =
+            new MapMaker().weakKeys().makeMap();
+
     private final Map<Class<?>, Map<String, Field>> fieldsByRecordClass = new ConcurrentHashMap<>();
     final ReadRecorder recorder = new ReadRecorder();
 
@@ -62,9 +68,11 @@ final class InstrumentingLoader extends ModelCopyLoader implements ValueOrder.Re
 
     @Override
     protected byte[] instrument(String className, byte[] bytes) throws ClassNotFoundException {
-        if (!getParent().equals(getParent().loadClass(className).getClassLoader())) {
+        var original = getParent().loadClass(className);
+        if (!getParent().equals(original.getClassLoader())) {
             throw new ClassNotFoundException(className);
         }
-        return ReadInstrumentation.instrumentClass(classFile, bytes);
+        return INSTRUMENTED_FILES.computeIfAbsent(
+                original, _ -> ReadInstrumentation.instrumentClass(classFile, bytes));
     }
 }
