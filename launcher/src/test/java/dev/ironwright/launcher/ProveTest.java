@@ -2,7 +2,12 @@ package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.PortableInstance;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,6 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Tests the options, output and exit codes of the `prove` command.
 @Tag("integration")
@@ -102,7 +109,9 @@ class ProveTest {
         assertTrue(json.getAsJsonObject("omitted").has("WithinCapacity"), run.out());
         assertTrue(json.get("openObligation").isJsonNull());
         try (var files = Files.list(queryFolder)) {
-            assertTrue(Files.readString(files.findFirst().orElseThrow()).contains("(check-sat"));
+            assertTrue(
+                    Files.readString(files.sorted().findFirst().orElseThrow())
+                            .contains("(check-sat"));
         }
     }
 
@@ -158,6 +167,8 @@ class ProveTest {
         "--property Enter, Enter is not a safety claim",
         "--keep-maximum size, size is not a bound with a @Range maximum",
         "--set size=1, size",
+        "--assume-lemmas, needs --property",
+        "--assume-lemmas --infer, cannot be combined",
         "--seed 4294967296, a number from 0 to",
         "--expect holds, not-inductive",
         "--emit pom.xml, expected a folder"
@@ -166,5 +177,87 @@ class ProveTest {
         var run = prove(TURNSTILE, options);
         assertEquals(151, run.exit(), run.toString());
         assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
+    }
+
+    @Test
+    void proofRepeatsTheWarningsOfACheck() throws IOException {
+        var source =
+                TURNSTILE.replace(">= bounds.limit", ">= 0")
+                        + """
+                        interface Forgotten {
+                            record Leave() implements HostAction<Turnstile.Gate> {
+                                public Outcome<Turnstile.Gate> step(Turnstile.Gate self, Local at) { return stay(); }
+                            }
+                        }
+                        """;
+        var output = prove(source, "--seed 0").out().replaceAll("\\s+", " ");
+        assertTrue(
+                output.matches(".*Warning: .*Leave.*Warning: .*Enter was never enabled.*Proved.*"),
+                output);
+        assertEquals(2, prove(source, "--format json").json().getAsJsonArray("warnings").size());
+    }
+
+    @Test
+    void secondEmissionReplacesTheFirstAndKeepsOtherFiles() throws IOException {
+        var queries = Files.createDirectory(folder.resolve("queries"));
+        var ownFile = Files.writeString(queries.resolve("0001-mine.smt2"), "(check-sat)");
+        assertEquals(0, prove(TURNSTILE, "--keep-maximum limit --emit", queries.toString()).exit());
+        var renamed = TURNSTILE.replace("WithinCapacity", "NotCrowded");
+        assertEquals(0, prove(renamed, "--keep-maximum limit --emit", queries.toString()).exit());
+        var texts = new StringBuilder();
+        try (var files = Files.newDirectoryStream(queries)) {
+            for (var file : files) {
+                texts.append(Files.readString(file));
+            }
+        }
+        assertFalse(texts.toString().contains("WithinCapacity"));
+        assertTrue(texts.toString().contains(":named |premise NotCrowded|"));
+        assertTrue(Files.exists(ownFile));
+
+        var ownIndex = Files.writeString(queries.resolve("index.json"), "{}");
+        var rejected = prove(renamed, "--emit", queries.toString());
+        assertTrue(rejected.unwrappedErr().contains("emit to another folder"), rejected::toString);
+        assertEquals("{}", Files.readString(ownIndex));
+    }
+
+    @Test
+    void resultWithAssumedLemmasIsConditional() throws IOException {
+        var run = prove(TURNSTILE, "--keep-maximum limit --property NeverNegative --assume-lemmas");
+        assertEquals(78, run.exit(), run::toString);
+        assertTrue(run.out().contains("Conditional: "), run::out);
+        assertFalse(run.out().contains("Proved"), run::out);
+    }
+
+    @Test
+    void searchesCheckProofOnlyClaimsOnRequest() throws IOException {
+        var source =
+                TURNSTILE
+                        .replace("record WithinCapacity", "@ProofOnly record WithinCapacity")
+                        .replace("<= 3", "<= 1")
+                        .replace("new Setup()", "new Setup().mayStop()");
+        var model = Files.writeString(folder.resolve("Turnstile.java"), source).toString();
+        var scenario = folder.resolve("lemma.scenario").toString();
+        var checkpoint = folder.resolve("saved").toString();
+        assertEquals(0, Run.of("check", model).exit());
+        assertEquals(12, Run.of("check", model, "--lemmas", "--scenario", scenario).exit());
+        assertEquals(0, Run.of("scenario", scenario).exit());
+        assertEquals(12, Run.of("check", model, "--property", "WithinCapacity").exit());
+        assertEquals(12, Run.of("simulate", model, "--lemmas").exit());
+        assertNotEquals(
+                12,
+                Run.of("check", model, "--lemmas", "--max-depth", "2", "--checkpoint", checkpoint)
+                        .exit());
+        assertEquals(12, Run.of("resume", checkpoint, "--max-depth", "9").exit());
+
+        var instance =
+                ProofAttempt.withProofOnlyClaims(Loader.load(model))
+                        .model()
+                        .within(Map.of(), Optional.empty());
+        assertTrue(
+                PortableInstance.of(instance)
+                        .instance()
+                        .model()
+                        .claim("WithinCapacity")
+                        .isPresent());
     }
 }

@@ -1,14 +1,19 @@
 package dev.ironwright.launcher.json;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.prove.ProofInference;
 import dev.ironwright.invariants.prover.OpenObligation;
+import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.prover.validation.SolverCounterexample;
+import dev.ironwright.invariants.report.CheckWarnings;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.Mistake;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +35,10 @@ public record ProofJson(
         List<String> trusted,
         @Nullable InferredLemmasJson inference,
         FailureDetails failureDetails,
+        List<OpenObligationJson> openObligations,
+        List<UnsupportedJson> unsupportedConstructs,
+        List<String> assumedLemmas,
+        List<WarningJson> warnings,
         List<String> validatedAt,
         int comparisons,
         int obligations,
@@ -66,6 +75,49 @@ public record ProofJson(
         static ObligationJson of(OpenObligation obligation) {
             return new ObligationJson(
                     obligation.claimName().orElse(null), obligation.actionName().orElse(null));
+        }
+    }
+
+    record OpenObligationJson(
+            @Nullable String claim,
+            @Nullable String action,
+            String answer,
+            @Nullable SolverCounterexampleJson counterexample) {
+        static OpenObligationJson of(String modelName, ProofFindings.Failure failure) {
+            var claim = failure.obligation().claimName();
+            return new OpenObligationJson(
+                    claim.orElse(null),
+                    failure.obligation().actionName().orElse(null),
+                    failure.answer().label(),
+                    failure.counterexample()
+                            .map(it -> SolverCounterexampleJson.of(modelName, claim.orElse(""), it))
+                            .orElse(null));
+        }
+    }
+
+    record SolverCounterexampleJson(
+            boolean confirmed,
+            JsonObject bounds,
+            @Nullable Map<String, JsonElement> tuple,
+            @Nullable String error,
+            JsonObject trace) {
+        static SolverCounterexampleJson of(
+                String modelName, String claimName, SolverCounterexample counterexample) {
+            var instance = counterexample.size().instance();
+            return new SolverCounterexampleJson(
+                    counterexample.isConfirmed(),
+                    ModelJsonEncoder.encodeBounds(instance),
+                    counterexample
+                            .violatedClaim()
+                            .map(it -> ModelJsonEncoder.encodeBinding(it, instance))
+                            .orElse(null),
+                    counterexample.error().map(Mistake::what).orElse(null),
+                    ModelJsonEncoder.encodeTrace(
+                            modelName,
+                            instance,
+                            "not-inductive",
+                            counterexample.trace(),
+                            claimName));
         }
     }
 
@@ -106,7 +158,7 @@ public record ProofJson(
         static UnsupportedJson of(ProofOutcome.Unsupported unsupported, ProofDocument document) {
             return new UnsupportedJson(
                     unsupported.construct(),
-                    document.unsupportedLocation()
+                    document.locationOf(unsupported)
                             .map(span -> span.file().name())
                             .orElse(unsupported.file()),
                     unsupported.line() > 0 ? unsupported.line() : null,
@@ -117,6 +169,7 @@ public record ProofJson(
     public static ProofJson of(String modelName, ProofDocument document) {
         var report = document.proofReport();
         var statistics = report.statistics();
+        var findings = report.findings();
         return new ProofJson(
                 modelName,
                 report.outcome().label(),
@@ -129,6 +182,14 @@ public record ProofJson(
                 ProofReport.TRUSTED_PARTS,
                 document.inference().map(it -> InferredLemmasJson.of(modelName, it)).orElse(null),
                 failureDetails(modelName, document),
+                Json.mapToList(findings.failures(), it -> OpenObligationJson.of(modelName, it)),
+                Json.mapToList(findings.unsupported(), it -> UnsupportedJson.of(it, document)),
+                report.outcome() instanceof ProofOutcome.Conditional it
+                        ? it.assumedNames()
+                        : List.of(),
+                WarningJson.of(
+                        findings.shortCheck().map(CheckWarnings::of).orElse(List.of()),
+                        document.loadedModel().warnings()),
                 statistics.validatedBounds(),
                 statistics.comparisonCount(),
                 statistics.obligationCount(),
@@ -152,7 +213,9 @@ public record ProofJson(
                                 modelName, it.search(), document.loadedModel().sources())
                         : null,
                 outcome instanceof ProofOutcome.NotInductive it
-                        ? InductionJson.of(modelName, it.induction())
+                        ? it.induction()
+                                .map(report -> InductionJson.of(modelName, report))
+                                .orElse(null)
                         : null,
                 outcome instanceof ProofOutcome.Undecided it ? UndecidedJson.of(it) : null,
                 outcome instanceof ProofOutcome.Unsupported it

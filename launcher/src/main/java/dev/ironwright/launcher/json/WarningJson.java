@@ -19,8 +19,13 @@ record WarningJson(
 
     /// Returns the search's warnings, such as vacuous claims, followed by the compiler's.
     static List<WarningJson> of(Report report, List<Diagnostic> compilerWarnings) {
+        return of(CheckWarnings.of(report), compilerWarnings);
+    }
+
+    static List<WarningJson> of(
+            List<CheckWarnings.Warning> checkWarnings, List<Diagnostic> compilerWarnings) {
         var warnings = new ArrayList<WarningJson>();
-        for (var warning : CheckWarnings.of(report)) {
+        for (var warning : checkWarnings) {
             var kind = Json.kebabCaseName(warning.kind());
             warnings.add(
                     new WarningJson(

@@ -217,6 +217,7 @@ public final class SearchFormViewModel {
         }
         return command.addClassPath(classPath.get())
                 .addRepeatedOption("--property", request.propertyNames())
+                .addFlag("--assume-lemmas", request.strategy().assumesLemmas())
                 .addRepeatedOption("--keep-maximum", request.scope().keptMaximums())
                 .addOptions(withNetworkFlag(Map.of()))
                 .toString();

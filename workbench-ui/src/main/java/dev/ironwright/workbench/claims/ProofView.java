@@ -108,7 +108,10 @@ public final class ProofView extends ScrollPane {
                 Buttons.labelledButton(Feather.SQUARE, "Cancel", "Stop the proof", model::cancel);
         cancelButton.setId("cancel-proof");
         cancelButton.disableProperty().bind(model.isBusy().not());
-        return new FlowPane(8, 6, proveButton, inferButton, cancelButton, insertButton);
+        var assumeBox = new CheckBox("Assume the other invariants");
+        assumeBox.setId("assume-lemmas");
+        assumeBox.selectedProperty().bindBidirectional(model.assumesLemmasProperty());
+        return new FlowPane(8, 6, proveButton, inferButton, cancelButton, insertButton, assumeBox);
     }
 
     private void showClaimChoices(List<Conjunct> choices) {

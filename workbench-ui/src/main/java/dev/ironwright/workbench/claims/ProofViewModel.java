@@ -5,6 +5,7 @@ import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.workbench.claims.InductionViewModel.Conjunct;
 import dev.ironwright.workbench.run.ConfiguredModel;
@@ -41,6 +42,8 @@ public final class ProofViewModel {
             Bindings.createBooleanBinding(() -> state.get() instanceof State.Running, state);
 
     private final ObservableSet<String> selectedLemmaNames = FXCollections.observableSet();
+
+    private final BooleanProperty assumesLemmas = new SimpleBooleanProperty();
 
     /// A `@Range` maximum that the user can let the proof assume.
     public record MaximumChoice(String boundName, long maximum, BooleanProperty isAssumed) {}
@@ -83,6 +86,11 @@ public final class ProofViewModel {
         return isOutdated.getReadOnlyProperty();
     }
 
+    /// Whether only the selected claims are attempted, with the other invariants assumed.
+    public BooleanProperty assumesLemmasProperty() {
+        return assumesLemmas;
+    }
+
     public BooleanBinding isBusy() {
         return isBusy;
     }
@@ -117,8 +125,13 @@ public final class ProofViewModel {
     public ProofRequest selectedRequest(boolean infersLemmas) {
         var selectedNames = InductionViewModel.selectedNames(claimChoices.get());
         boolean areAllSelected = selectedNames.size() == claimChoices.get().size();
+        boolean isConditional = assumesLemmas.get() && !infersLemmas;
         return ProofRequest.DEFAULT
-                .withProperties(areAllSelected && !infersLemmas ? List.of() : selectedNames)
+                .withAssumedLemmas(isConditional)
+                .withProperties(
+                        areAllSelected && !infersLemmas && !isConditional
+                                ? List.of()
+                                : selectedNames)
                 .withKeptMaximums(
                         maximumChoices.get().stream()
                                 .filter(choice -> choice.isAssumed().get())
@@ -164,7 +177,21 @@ public final class ProofViewModel {
         if (document.proofReport().isProved()) {
             document.inferredLemmas().forEach(lemma -> selectedLemmaNames.add(lemma.name()));
         }
+        offerOpenLemmas(document);
         state.set(new State.Finished(subject, document));
+    }
+
+    /// Adds the `@ProofOnly` claims with open obligations to the choices, to be attempted alone.
+    private void offerOpenLemmas(ProofDocument document) {
+        var offeredNames = Values.map(claimChoices.get(), Conjunct::name);
+        var lemmas =
+                document.proofReport().findings().failures().stream()
+                        .flatMap(it -> it.obligation().claimName().stream())
+                        .distinct()
+                        .filter(name -> !offeredNames.contains(name))
+                        .map(name -> new Conjunct(name, new SimpleBooleanProperty(true)))
+                        .toList();
+        claimChoices.set(Values.concat(claimChoices.get(), lemmas));
     }
 
     /// The names of the inferred lemmas to insert.

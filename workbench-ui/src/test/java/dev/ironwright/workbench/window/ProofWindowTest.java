@@ -162,6 +162,43 @@ class ProofWindowTest {
         }
     }
 
+    @Test
+    void failedLemmaShowsItsStepAndCanBeAssumed() throws IOException {
+        var source =
+                TURNSTILE
+                        .replace("visitors + 1", "visitors + 2")
+                        .replace("record WithinCapacity", "@ProofOnly record NeverThree")
+                        .replace("<= 3", "!= 3");
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            openProofTab(window, source);
+            window.click("#prove-claims");
+            assertTrue(awaitVerdict(window).startsWith("Not inductive: "));
+            window.screenshot("proof-not-inductive");
+
+            window.click("#proof-result .open-trace");
+            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            var trace = window.model().trace().displayedTraceProperty().get().orElseThrow();
+            assertEquals("Enter breaks NeverThree", trace.title());
+            window.screenshot("proof-solver-step");
+
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
+            window.click("#prove-NeverThree");
+            window.click("#assume-lemmas");
+            window.click("#prove-claims");
+            window.await(
+                    window.model().claims().proof().stateProperty(),
+                    state ->
+                            state instanceof State.Finished it
+                                    && it.document()
+                                            .proofReport()
+                                            .outcome()
+                                            .label()
+                                            .equals("conditional"));
+            assertFalse(Fx.call(() -> window.shows(".banner-good")));
+            window.screenshot("proof-conditional");
+        }
+    }
+
     private void openProofTab(OpenWindow window, String source) throws IOException {
         window.open(Files.writeString(folder.resolve("Turnstile.java"), source).toString());
         window.press(KeyCode.CONTROL, KeyCode.DIGIT5);

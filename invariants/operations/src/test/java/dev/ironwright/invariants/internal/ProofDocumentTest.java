@@ -17,10 +17,12 @@ import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.prover.OpenObligation;
+import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofOutcome.Undecided.Cause;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 
 import org.junit.jupiter.api.Test;
@@ -83,7 +85,11 @@ class ProofDocumentTest {
                         .run(new Control(), _ -> {});
 
         assertReportContains(
-                new ProofOutcome.NotInductive(OBLIGATION, induction),
+                new ProofOutcome.NotInductive(
+                        OBLIGATION,
+                        induction.instance(),
+                        induction.brokenClaimNames(),
+                        Optional.of(induction)),
                 "Enter breaks WithinCapacity, from an unreachable state",
                 "Not inductive: there is a counterexample to induction at limit=3.");
     }
@@ -95,6 +101,7 @@ class ProofDocumentTest {
                         Cause.SOLVER,
                         Optional.of(OBLIGATION),
                         List.of(Turnstile.withLimit(2), Turnstile.withLimit(3))),
+                "Enter preserves WithinCapacity: the solver reached its resource limit",
                 "Short searches found no counterexample at these bounds: limit=2 limit=3",
                 "Unknown: the solver could not prove that Enter preserves WithinCapacity.",
                 "--set NAME=VALUE");
@@ -169,6 +176,16 @@ class ProofDocumentTest {
     }
 
     private static ProofDocument documentOf(ProofOutcome outcome) {
+        var open =
+                outcome instanceof ProofOutcome.Undecided it
+                        ? it.obligation()
+                        : Optional.<OpenObligation>empty();
+        var failures =
+                open.stream()
+                        .map(it ->
+                                new ProofFindings.Failure(
+                                        it, Answer.RESOURCE_LIMIT, Optional.empty()))
+                        .toList();
         var report =
                 new ProofReport(
                         outcome,
@@ -181,6 +198,7 @@ class ProofDocumentTest {
                         List.of("limit >= 0"),
                         List.of("Integers do not overflow."),
                         List.of(),
+                        new ProofFindings(Optional.empty(), failures, List.of()),
                         new ProofReport.Statistics(
                                 2, 1, 120, List.of("limit=3", "limit=40"), Duration.ZERO));
         return new ProofDocument(report, Turnstile.LOADED);

@@ -1,20 +1,13 @@
 package dev.ironwright.invariants.prover;
 
-import dev.ironwright.explorer.Order;
-import dev.ironwright.explorer.Plan;
-import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.explorer.WalkPlan;
-import dev.ironwright.explorer.internal.simulation.RandomWalkSimulator;
-import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.invariants.Checker;
-import dev.ironwright.invariants.Monitors;
 import dev.ironwright.invariants.induction.Induction;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.InductionRequest;
 import dev.ironwright.invariants.induction.ObligationOutcome;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.validation.ModelSizes;
@@ -22,32 +15,29 @@ import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.model.MistakeException;
 
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Explains a failed proof with a concrete counterexample: an execution from the explorer, or else
-/// a counterexample to induction. Both are sought at several small sizes. If there is neither,
-/// a shallow search at large sizes follows.
+/// a counterexample to induction. Both are sought near the default bounds and at those of the
+/// solver's counterexamples. Unless a small one is found, a shallow search at large sizes follows.
 final class CounterexampleSearch {
     private static final int MAX_INSTANCES = 8;
     private static final int MAX_INDUCTION_INSTANCES = 4;
     private static final long MAX_STATES = 100_000;
-    private static final Duration SEARCH_TIME = Duration.ofSeconds(5);
-    private static final Duration INDUCTION_TIME = Duration.ofSeconds(10);
+    private static final long INDUCTION_WORK = Work.ofSeconds(10);
     private static final List<Integer> LARGE_SIZES = List.of(8, 20, 50);
     private static final int MAX_LARGE_INSTANCES = 9;
     private static final long MAX_LARGE_STATES = 20_000;
-    private static final Duration LARGE_SEARCH_TIME = Duration.ofSeconds(2);
-    private static final WalkPlan WALK_PLAN =
-            new WalkPlan(0, 200, 100, false, WalkPlan.Choice.GUIDED);
+    private static final int MAX_SUSPECT_INSTANCES = 3;
 
     private final ModelSizes modelSizes;
     private final List<Instance> searchedInstances = new ArrayList<>();
@@ -61,36 +51,62 @@ final class CounterexampleSearch {
         this.progressListener = progressListener;
     }
 
-    /// Returns a counterexample, or an undecided outcome that lists the searched instances. The
-    /// violation of a claim is preferred to that of a lemma that exists only for the proof.
+    /// Returns a counterexample, or an undecided outcome that lists the searched instances.
     ///
     /// @param requiredClaims the claims whose violation would be a counterexample
     /// @param claims those claims and the lemmas that the proof assumed
     ProofOutcome explain(
-            OpenObligation obligation, List<ClaimType> requiredClaims, List<SymbolicClaim> claims) {
+            FailureAnalysis analysis, List<ClaimType> requiredClaims, List<SymbolicClaim> claims) {
+        var obligation = analysis.failures().getFirst().obligation();
         var nearbySizes = modelSizes.nearby().stream().limit(MAX_INSTANCES).toList();
-        // Lemmas cannot repair the initial states, so induction has nothing to explain there.
-        int inductionInstanceCount =
-                obligation.actionName().isPresent() ? MAX_INDUCTION_INSTANCES : 0;
-        return firstOutcome(
-                        nearbySizes,
-                        MAX_INSTANCES,
-                        size -> searchForViolation(size, searchPlan(), requiredClaims, obligation))
-                .or(() ->
-                        firstOutcome(
-                                nearbySizes,
-                                inductionInstanceCount,
-                                size -> refuteInduction(size, claims, obligation)))
-                .or(() ->
+        var smallSizes =
+                ModelSizes.distinct(
+                        Stream.concat(nearbySizes.stream(), analysis.suspectSizes().stream()));
+        var violation =
+                firstOutcome(
+                        smallSizes,
+                        MAX_INSTANCES + MAX_SUSPECT_INSTANCES,
+                        size -> searchForViolation(size, MAX_STATES, requiredClaims, obligation));
+        Supplier<Optional<ProofOutcome>> largeViolation =
+                () ->
                         firstOutcome(
                                 modelSizes.enlarged(LARGE_SIZES),
                                 MAX_LARGE_INSTANCES,
-                                size -> searchLargeInstance(size, requiredClaims, obligation)))
+                                size -> searchLargeInstance(size, requiredClaims, obligation));
+        var confirmed = Values.filter(analysis.failures(), ProofFindings.Failure::breaksClaim);
+        if (!confirmed.isEmpty()) {
+            var size = confirmed.getFirst().counterexample().orElseThrow().size();
+            return violation
+                    .or(modelSizes.exceedsBase(size) ? largeViolation : Optional::empty)
+                    .orElseGet(() -> confirmedOutcome(confirmed, size, claims));
+        }
+        // Lemmas cannot repair the initial states, so induction has nothing to explain there.
+        int inductionCount = obligation.actionName().isPresent() ? MAX_INDUCTION_INSTANCES : 0;
+        return violation
+                .or(() ->
+                        firstOutcome(
+                                nearbySizes,
+                                inductionCount,
+                                size -> refuteInduction(size, claims, obligation)))
+                .or(largeViolation)
                 .orElseGet(() ->
                         new ProofOutcome.Undecided(
                                 ProofOutcome.Undecided.Cause.SOLVER,
                                 Optional.of(obligation),
                                 searchedInstances));
+    }
+
+    /// Adds an induction check to the solver's counterexamples, because it may suggest a lemma.
+    private ProofOutcome confirmedOutcome(
+            List<ProofFindings.Failure> failures,
+            ModelSizes.SizedInstance size,
+            List<SymbolicClaim> claims) {
+        var induction = checkInduction(size, claims).filter(InductionReport::isRefuted);
+        var brokenNames = new TreeSet<String>();
+        failures.forEach(it -> it.obligation().claimName().ifPresent(brokenNames::add));
+        induction.ifPresent(it -> brokenNames.addAll(it.brokenClaimNames()));
+        return new ProofOutcome.NotInductive(
+                failures.getFirst().obligation(), size.instance(), brokenNames, induction);
     }
 
     private Optional<ProofOutcome> firstOutcome(
@@ -108,11 +124,7 @@ final class CounterexampleSearch {
     /// because a large instance may also exceed a limit of the explorer.
     private Optional<ProofOutcome> searchLargeInstance(
             ModelSizes.SizedInstance size, List<ClaimType> claims, OpenObligation obligation) {
-        var plan =
-                searchPlan()
-                        .withMaxStates(MAX_LARGE_STATES)
-                        .withMaxTime(shorter(LARGE_SEARCH_TIME));
-        return searchForViolation(size, plan, claims, obligation)
+        return searchForViolation(size, MAX_LARGE_STATES, claims, obligation)
                 .filter(outcome ->
                         obligation.claimName().isEmpty()
                                 || (outcome instanceof ProofOutcome.Violated(var _, var search)
@@ -121,96 +133,65 @@ final class CounterexampleSearch {
 
     private Optional<ProofOutcome> searchForViolation(
             ModelSizes.SizedInstance size,
-            Plan plan,
+            long maxStates,
             List<ClaimType> claims,
             OpenObligation obligation) {
         progressListener.accept("searching for a counterexample with " + size.description());
         searchedInstances.add(size.instance());
-        var checkedClaims = Values.filter(claims, claim -> !Model.isProofOnly(claim.record()));
-        boolean hasBothKinds = !checkedClaims.isEmpty() && checkedClaims.size() < claims.size();
-        return findViolation(size.instance(), plan, claims)
-                .map(violation ->
-                        hasBothKinds
-                                ? findViolation(size.instance(), plan, checkedClaims)
-                                        .orElse(violation)
-                                : violation)
-                .map(violation -> new ProofOutcome.Violated(obligation, violation));
-    }
-
-    private Optional<Report> findViolation(Instance instance, Plan plan, List<ClaimType> claims) {
-        var claimNames = enabledNames(instance, claims.stream().map(ClaimType::name));
-        var report = Checker.check(instance.claiming(claimNames), plan, budget.control(), _ -> {});
-        return Optional.of(
-                        report.verdict() instanceof Verdict.HoldsWithin
-                                ? withRandomWalks(report)
-                                : report)
-                .filter(search ->
-                        search.verdict() instanceof Verdict.Violated
-                                || search.verdict() instanceof Verdict.Failed);
-    }
-
-    /// Continues an incomplete search with random walks, which reach deeper states.
-    private Report withRandomWalks(Report incompleteSearch) {
-        var tables = new Tables(incompleteSearch.instance());
-        var walks =
-                new RandomWalkSimulator(tables, Monitors.of(tables), WALK_PLAN)
-                        .run(budget.control(), shorter(LARGE_SEARCH_TIME), _ -> {});
-        // The order tells reports that the counterexample may not be a shortest one.
-        return incompleteSearch
-                .withVerdict(walks.verdict())
-                .withPlan(incompleteSearch.plan().withOrder(Order.DEPTH_FIRST));
-    }
-
-    private Plan searchPlan() {
-        return Plan.DEFAULT
-                .withWorkers(1)
-                .withDeadlock(false)
-                .withMaxStates(MAX_STATES)
-                .withMaxTime(shorter(SEARCH_TIME));
-    }
-
-    private Duration shorter(Duration timeLimit) {
-        return Collections.min(List.of(timeLimit, budget.remaining()));
-    }
-
-    private static List<String> enabledNames(Instance instance, Stream<String> claimNames) {
-        return claimNames.filter(name -> instance.model().claim(name).isPresent()).toList();
+        return Optional.of(new ShortSearch(maxStates, budget).run(size, claims))
+                .filter(ShortSearch::isViolation)
+                .map(search -> new ProofOutcome.Violated(obligation, search));
     }
 
     private Optional<ProofOutcome> refuteInduction(
             ModelSizes.SizedInstance size, List<SymbolicClaim> claims, OpenObligation obligation) {
+        var induction = checkInduction(size, claims);
+        var broken = induction.map(it -> brokenObligationsOf(it, obligation)).orElse(List.of());
+        if (broken.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new ProofOutcome.NotInductive(
+                        broken.contains(obligation) ? obligation : broken.getFirst(),
+                        size.instance(),
+                        induction.orElseThrow().brokenClaimNames(),
+                        induction));
+    }
+
+    private Optional<InductionReport> checkInduction(
+            ModelSizes.SizedInstance size, List<SymbolicClaim> claims) {
+        if (budget.isExhausted()) {
+            return Optional.empty();
+        }
         progressListener.accept(
                 "searching for a counterexample to induction with " + size.description());
         var instance = size.instance();
+        var invariants =
+                claims.stream()
+                        .filter(SymbolicClaim::isStateInvariant)
+                        .map(SymbolicClaim::type)
+                        .toList();
+        var refinements =
+                claims.stream()
+                        .map(SymbolicClaim::type)
+                        .filter(it -> it.is(Refinement.class))
+                        .toList();
         var request =
                 new InductionRequest(
-                        enabledNames(
-                                instance,
-                                claims.stream()
-                                        .filter(SymbolicClaim::isStateInvariant)
-                                        .map(SymbolicClaim::name)),
-                        enabledNames(
-                                instance,
-                                claims.stream()
-                                        .filter(claim -> claim.type().is(Refinement.class))
-                                        .map(SymbolicClaim::name)),
-                        InductionLimits.DEFAULT.withTotalTimeLimit(shorter(INDUCTION_TIME)),
-                        searchPlan(),
+                        ShortSearch.enabledNames(instance, invariants),
+                        ShortSearch.enabledNames(instance, refinements),
+                        InductionLimits.DEFAULT
+                                .withTotalTimeLimit(budget.remaining())
+                                .withMaxWork(INDUCTION_WORK),
+                        new ShortSearch(MAX_STATES, budget).planFor(size),
                         false);
-        InductionReport report;
         try {
-            report =
+            return Optional.of(
                     Induction.decide(
-                            instance, request, budget.control(), Induction.Listener.SILENT);
-        } catch (InductionException _) {
+                            instance, request, budget.control(), Induction.Listener.SILENT));
+        } catch (InductionException | MistakeException _) {
             return Optional.empty(); // The instance is too large, or has a field without a domain.
         }
-        var brokenObligations = brokenObligationsOf(report, obligation);
-        return brokenObligations.stream()
-                .filter(obligation::equals)
-                .findFirst()
-                .or(() -> brokenObligations.stream().findFirst())
-                .map(brokenObligation -> new ProofOutcome.NotInductive(brokenObligation, report));
     }
 
     /// Omits the bounded domains of `induct`, which a proof does not need.

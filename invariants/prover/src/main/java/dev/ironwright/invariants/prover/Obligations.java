@@ -4,8 +4,12 @@ import com.google.common.base.Suppliers;
 
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.prover.solver.ObligationSolver;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
+import dev.ironwright.invariants.prover.solver.ObligationSolver.Premise;
+import dev.ironwright.invariants.prover.solver.QueryFolder;
+import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.Property;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
@@ -16,9 +20,9 @@ import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +30,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Generates proof obligations, has them solved, and caches the results by their premises.
 final class Obligations {
@@ -41,13 +47,21 @@ final class Obligations {
     /// @param subject the property, or the model for the absence of errors
     private record Key(Object subject, String name) {}
 
+    private record Discharge(Set<Property> premises, List<String> queryFiles) {}
+
+    /// An obligation that stays open.
+    ///
+    /// @param answer the solver's last answer
+    /// @param query the premises of the last attempt, and the negated goal
+    record Failure(OpenObligation obligation, Answer answer, List<Term> query) {}
+
     private final SymbolicModel model;
     private final TransitionSystem system;
     private final ObligationSolver solver;
     private final boolean isBrief;
     private final Consumer<String> progressListener;
-    private final Map<Key, Set<Property>> premisesByDischargedKey = new HashMap<>();
-    private final Set<FailedAttempt> failedAttempts = new HashSet<>();
+    private final Map<Key, Discharge> discharges = new LinkedHashMap<>();
+    private final Map<FailedAttempt, Answer> failedAttempts = new HashMap<>();
     private final Map<Property, Term> premiseFormulas = new HashMap<>();
     private final AtomicInteger dischargedCount = new AtomicInteger();
     private List<GuessedInvariant> guesses = List.of();
@@ -70,6 +84,25 @@ final class Obligations {
         return dischargedCount.get();
     }
 
+    /// Returns the state before a step, in terms of which the obligations are stated.
+    SymbolicState state() {
+        return state;
+    }
+
+    /// Lists the discharged obligations that concern and assume only the guesses and these claims.
+    List<QueryFolder.Entry> indexFor(List<SymbolicClaim> claims) {
+        var subjects = new HashSet<Object>(Values.concat(guesses, claims));
+        subjects.add(model);
+        var entries = new ArrayList<QueryFolder.Entry>();
+        discharges.forEach((key, discharge) -> {
+            if (subjects.contains(key.subject) && subjects.containsAll(discharge.premises)) {
+                var names = discharge.premises.stream().map(Property::name).toList();
+                entries.add(new QueryFolder.Entry(key.name, "proved", names, discharge.queryFiles));
+            }
+        });
+        return entries;
+    }
+
     /// Sets the generated invariants, which every obligation about a step assumes.
     void assumeGuesses(List<GuessedInvariant> newGuesses) {
         if (!newGuesses.equals(guesses)) {
@@ -79,73 +112,72 @@ final class Obligations {
         }
     }
 
-    /// Shows that a property holds initially and that every step preserves it. Returns the first
-    /// obligation that stays open, if any.
-    Optional<OpenObligation> proveInductive(Property property, List<Attempt> attempts) {
+    /// Shows that a property holds initially and that every step preserves it. Returns the
+    /// obligations that stay open, and attempts each only when the stream reaches it.
+    Stream<Failure> inductionFailures(Property property, List<Attempt> attempts) {
+        var steps = new ArrayList<Optional<String>>();
+        steps.add(Optional.empty());
+        system.stepNames().forEach(name -> steps.add(Optional.of(name)));
+        if (!property.isStateInvariant()) {
+            steps.add(Optional.of(EnvironmentSteps.STUTTERING));
+        }
         var name = Optional.of(property.name());
-        var initiation = new OpenObligation(name, Optional.empty());
-        if (!dischargeInitially(
-                property,
-                initiation,
-                attempts,
-                () ->
-                        system.anyInitialState(initialState ->
-                                Terms.not(property.holdsInitially(initialState))))) {
-            return Optional.of(initiation);
-        }
-        for (var stepName : system.stepNames()) {
-            var consecution = new OpenObligation(name, Optional.of(stepName));
-            Supplier<Term> violation =
-                    () ->
-                            system.anySuccessor(
-                                    state,
-                                    stepName,
-                                    successor ->
-                                            Terms.not(property.holdsForStep(state, successor)));
-            if (!discharge(new Key(property, consecution.description()), attempts, violation)) {
-                return Optional.of(consecution);
-            }
-        }
-        var stuttering = new OpenObligation(name, Optional.of("(stuttering)"));
-        boolean allowsStuttering =
-                property.isStateInvariant()
-                        || discharge(
-                                new Key(property, stuttering.description()),
+        return steps.stream()
+                .map(step ->
+                        prove(
+                                property,
+                                new OpenObligation(name, step),
                                 attempts,
-                                () -> Terms.not(property.holdsIn(state)));
-        return allowsStuttering ? Optional.empty() : Optional.of(stuttering);
+                                () -> violationOf(property, step)))
+                .flatMap(Optional::stream);
+    }
+
+    boolean proveInductive(Property property, List<Attempt> attempts) {
+        return inductionFailures(property, attempts).findFirst().isEmpty();
+    }
+
+    private Term violationOf(Property property, Optional<String> step) {
+        if (step.isEmpty()) {
+            return system.anyInitialState(initial -> Terms.not(property.holdsInitially(initial)));
+        }
+        return step.get().equals(EnvironmentSteps.STUTTERING)
+                ? Terms.not(property.holdsIn(state))
+                : system.anySuccessor(
+                        state, step.get(), next -> Terms.not(property.holdsForStep(state, next)));
     }
 
     /// Shows that a state invariant follows from other invariants in the same state.
     boolean proveImplied(SymbolicClaim claim, List<SymbolicClaim> premises) {
         assert claim.isStateInvariant() && !premises.contains(claim);
+        var key = new Key(claim, claim.name() + " follows");
         return discharge(
-                new Key(claim, claim.name() + " follows"),
-                List.of(new Attempt(premises, Effort.FULL)),
-                () -> claim.hasLeastViolation(state));
+                        key,
+                        withGuesses(premises),
+                        Effort.FULL,
+                        () -> claim.hasLeastViolation(state))
+                == Answer.UNSAT;
     }
 
     /// Shows that no initializer fails. Returns the obligation if it stays open.
-    Optional<OpenObligation> proveSetupErrorFree() {
+    Optional<Failure> proveSetupErrorFree() {
         var obligation = new OpenObligation(Optional.empty(), Optional.empty());
-        var key = new Key(model, obligation.description());
-        return discharge(key, Set.of(), Effort.FULL, model::initializationFails)
-                ? Optional.empty()
-                : Optional.of(obligation);
+        return prove(
+                model,
+                obligation,
+                List.of(new Attempt(List.of(), Effort.FULL)),
+                model::initializationFails);
     }
 
-    /// Shows that no step fails. Returns the first that may, if any.
-    Optional<OpenObligation> proveStepsErrorFree(List<Attempt> attempts) {
-        for (var stepName : system.stepNames()) {
-            var obligation = new OpenObligation(Optional.empty(), Optional.of(stepName));
-            if (!discharge(
-                    new Key(model, obligation.description()),
-                    attempts,
-                    () -> model.stepFails(state, stepName))) {
-                return Optional.of(obligation);
-            }
-        }
-        return Optional.empty();
+    /// Shows that no step fails. Returns the open obligations as [#inductionFailures] does.
+    Stream<Failure> stepFailures(List<Attempt> attempts) {
+        return system.stepNames().stream()
+                .map(step ->
+                        prove(
+                                model,
+                                new OpenObligation(Optional.empty(), Optional.of(step)),
+                                attempts,
+                                () -> model.stepFails(state, step)))
+                .flatMap(Optional::stream);
     }
 
     /// Checks proved invariants against vacuity. They hold initially, so they must be consistent.
@@ -156,50 +188,69 @@ final class Obligations {
         }
     }
 
-    private boolean dischargeInitially(
+    /// Makes the attempts in order. An obligation about the initial states assumes no invariant.
+    private Optional<Failure> prove(
             Object subject,
             OpenObligation obligation,
             List<Attempt> attempts,
             Supplier<Term> violation) {
-        var highestEffort = Collections.max(Values.map(attempts, Attempt::effort));
-        return discharge(
-                new Key(subject, obligation.description()), Set.of(), highestEffort, violation);
+        var key = new Key(subject, obligation.description());
+        var goal = Suppliers.memoize(() -> Failures.attempt(violation).result());
+        Function<Attempt, Set<Property>> premisesOf =
+                it -> obligation.actionName().isEmpty() ? Set.of() : withGuesses(it.premises);
+        var allPremises = premisesOf.apply(attempts.getLast());
+        var answer = isDischarged(key, allPremises) ? Answer.UNSAT : Answer.UNKNOWN;
+        for (int i = 0; i < attempts.size() && answer != Answer.UNSAT; i++) {
+            answer =
+                    discharge(key, premisesOf.apply(attempts.get(i)), attempts.get(i).effort, goal);
+        }
+        if (answer == Answer.UNSAT) {
+            return Optional.empty();
+        }
+        var query = new ArrayList<>(ObligationSolver.formulasOf(formulasOf(allPremises)));
+        query.add(goal.get());
+        // A step that throws has no successor to show, and has an obligation of its own.
+        obligation
+                .actionName()
+                .filter(step ->
+                        obligation.claimName().isPresent() && system.stepNames().contains(step))
+                .ifPresent(step -> query.add(Terms.not(model.stepFails(state, step))));
+        return Optional.of(new Failure(obligation, answer, query));
     }
 
-    private boolean discharge(Key key, List<Attempt> attempts, Supplier<Term> violation) {
-        var goal = Suppliers.memoize(violation::get);
-        return isDischarged(key, withGuesses(attempts.getLast().premises))
-                || attempts.stream()
-                        .anyMatch(attempt ->
-                                discharge(
-                                        key, withGuesses(attempt.premises), attempt.effort, goal));
-    }
-
-    private boolean discharge(
+    private Answer discharge(
             Key key, Set<Property> premises, Effort requestedEffort, Supplier<Term> violation) {
         var effort = isBrief ? Effort.LOW : requestedEffort;
         if (isDischarged(key, premises)) {
-            return true;
+            return Answer.UNSAT;
         }
         var attempt = new FailedAttempt(key.name, premises, effort);
-        if (failedAttempts.contains(attempt)) {
-            return false;
+        // Full effort includes the cheap tactics, and its answer is the more informative one.
+        var earlierAnswer = failedAttempts.get(new FailedAttempt(key.name, premises, Effort.FULL));
+        earlierAnswer = earlierAnswer != null ? earlierAnswer : failedAttempts.get(attempt);
+        if (earlierAnswer != null) {
+            return earlierAnswer;
         }
         progressListener.accept("trying to prove that " + key.name);
-        if (!solver.refutes(
-                key.name, formulasOf(premises), Failures.attempt(violation).result(), effort)) {
-            failedAttempts.add(attempt);
-            return false;
+        var result =
+                solver.refute(
+                        key.name,
+                        formulasOf(premises),
+                        Failures.attempt(violation).result(),
+                        effort);
+        if (result.isProved()) {
+            discharges.put(key, new Discharge(premises, result.queryFiles()));
+            dischargedCount.set(discharges.size());
+        } else {
+            failedAttempts.put(attempt, result.answer());
         }
-        premisesByDischargedKey.put(key, premises);
-        dischargedCount.set(premisesByDischargedKey.size());
-        return true;
+        return result.answer();
     }
 
     /// An earlier result is valid only if all of its premises are still available.
     private boolean isDischarged(Key key, Set<Property> availablePremises) {
-        var usedPremises = premisesByDischargedKey.get(key);
-        return usedPremises != null && availablePremises.containsAll(usedPremises);
+        var discharge = discharges.get(key);
+        return discharge != null && availablePremises.containsAll(discharge.premises);
     }
 
     private Set<Property> withGuesses(List<? extends Property> properties) {
@@ -208,11 +259,15 @@ final class Obligations {
         return premises;
     }
 
-    private List<Term> formulasOf(Set<Property> premises) {
-        var formulas = new ArrayList<>(model.assumptions());
-        premises.forEach(premise ->
-                formulas.add(
-                        premiseFormulas.computeIfAbsent(premise, _ -> premise.holdsIn(state))));
+    private List<Premise> formulasOf(Set<Property> premises) {
+        var formulas = new ArrayList<Premise>();
+        model.assumptions().stream()
+                .filter(it -> !it.isTrue())
+                .forEach(it -> formulas.add(new Premise("on the bounds", it)));
+        for (var premise : premises) {
+            var formula = premiseFormulas.computeIfAbsent(premise, _ -> premise.holdsIn(state));
+            formulas.add(new Premise(premise.name(), formula));
+        }
         return formulas;
     }
 }

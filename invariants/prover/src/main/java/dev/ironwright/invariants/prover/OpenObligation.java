@@ -1,5 +1,11 @@
 package dev.ironwright.invariants.prover;
 
+import com.google.common.collect.Streams;
+
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.prover.system.EnvironmentSteps;
+import dev.ironwright.protocols.model.Mistake;
+
 import java.util.Optional;
 
 /// A proof obligation that the solver did not discharge.
@@ -7,6 +13,26 @@ import java.util.Optional;
 /// @param claimName the claim; empty if the obligation is that code runs without errors
 /// @param actionName the action; empty if the obligation concerns the initial states
 public record OpenObligation(Optional<String> claimName, Optional<String> actionName) {
+
+    /// Returns the obligation that a search's violation or error refutes.
+    static OpenObligation refutedBy(Verdict verdict) {
+        var lastStep =
+                verdict.counterexample()
+                        .flatMap(trace -> Streams.findLast(trace.transitions().stream()))
+                        .map(it -> EnvironmentSteps.stepNameOf(it.step()));
+        if (verdict instanceof Verdict.Violated violation) {
+            return new OpenObligation(Optional.of(violation.property()), lastStep);
+        }
+        var error = ((Verdict.Failed) verdict).mistake();
+        // The site gives the failed action or claim with its arguments.
+        var name =
+                error.site()
+                        .action()
+                        .map(call -> call.replaceFirst("(?s)\\P{javaJavaIdentifierPart}.*", ""));
+        return error.kind() == Mistake.Kind.CLAIM_THREW
+                ? new OpenObligation(name, lastStep)
+                : new OpenObligation(Optional.empty(), name.or(() -> lastStep));
+    }
 
     /// Returns the obligation as a clause, such as `Grant preserves OneHolder`.
     public String description() {

@@ -6,12 +6,17 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// How an attempt to prove a model's claims ended.
 public sealed interface ProofOutcome {
 
     /// Every requested claim holds in all reachable states, for all values of the bounds.
     record Proved() implements ProofOutcome {}
+
+    /// The requested claims hold if the other invariants do, which were assumed. This is no proof.
+    record Conditional(List<String> claimNames, List<String> assumedNames)
+            implements ProofOutcome {}
 
     /// The explorer reached a violation or a modelling error, so no proof exists.
     ///
@@ -20,8 +25,15 @@ public sealed interface ProofOutcome {
 
     /// The invariants are not inductive at some bounds. They may hold, but need more lemmas.
     ///
-    /// @param induction the refuted induction check, with its bounds and counterexamples
-    record NotInductive(OpenObligation obligation, InductionReport induction)
+    /// @param instance the bounds of the counterexample to the obligation
+    /// @param brokenClaimNames the claims that have a counterexample to induction
+    /// @param induction the refuted induction check at those bounds; empty if only the solver found a
+    ///     counterexample
+    record NotInductive(
+            OpenObligation obligation,
+            Instance instance,
+            Set<String> brokenClaimNames,
+            Optional<InductionReport> induction)
             implements ProofOutcome {}
 
     /// Neither a proof nor a counterexample was found.
@@ -62,6 +74,7 @@ public sealed interface ProofOutcome {
     default String label() {
         return switch (this) {
             case Proved _ -> "proved";
+            case Conditional _ -> "conditional";
             case Violated _ -> "violated";
             case NotInductive _ -> "not-inductive";
             case Undecided _ -> "unknown";

@@ -23,6 +23,7 @@ public record ProofReport(
         List<String> parameters,
         List<String> assumptions,
         List<String> generatedInvariants,
+        ProofFindings findings,
         Statistics statistics) {
 
     /// The components on whose correctness every proof depends.

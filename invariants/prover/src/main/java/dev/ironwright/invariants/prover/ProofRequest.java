@@ -34,16 +34,29 @@ public record ProofRequest(
                     0,
                     Optional.empty(),
                     Duration.ofMinutes(10),
-                    new Strategy(Optional.empty(), false, true));
+                    new Strategy(Optional.empty(), false, false, Searches.ALL));
 
     /// The means that a proof may use.
     ///
     /// @param lemmaNames the only invariants that may serve as lemmas; empty to allow all
     /// @param isBrief whether the solver gives up on obligations that are not easy
-    /// @param searchesCounterexamples whether a failed proof is followed by a search for a
-    ///     concrete counterexample
+    /// @param assumesLemmas whether the lemmas are assumed instead of proved, so that the outcome is
+    ///     at best [ProofOutcome.Conditional]
     public record Strategy(
-            Optional<List<String>> lemmaNames, boolean isBrief, boolean searchesCounterexamples) {}
+            Optional<List<String>> lemmaNames,
+            boolean isBrief,
+            boolean assumesLemmas,
+            Searches searches) {}
+
+    /// The searches for counterexamples that accompany a proof.
+    public enum Searches {
+        /// Only the solver decides, as tests of the solver require.
+        NONE,
+        /// A short check precedes the proof, which ends at its first open obligation.
+        SHORT_CHECK,
+        /// In addition, all open obligations are found and explained.
+        ALL
+    }
 
     /// Restrictions on the configurations that a proof covers.
     ///
@@ -101,7 +114,16 @@ public record ProofRequest(
     }
 
     public ProofRequest withCounterexampleSearch(boolean enabled) {
-        return withStrategy(new Strategy(strategy.lemmaNames, strategy.isBrief, enabled));
+        var searches = enabled ? Searches.ALL : Searches.NONE;
+        return withStrategy(
+                new Strategy(
+                        strategy.lemmaNames, strategy.isBrief, strategy.assumesLemmas, searches));
+    }
+
+    public ProofRequest withAssumedLemmas(boolean assumesLemmas) {
+        return withStrategy(
+                new Strategy(
+                        strategy.lemmaNames, strategy.isBrief, assumesLemmas, strategy.searches));
     }
 
     public ProofRequest withStrategy(Strategy newStrategy) {

@@ -1,33 +1,28 @@
 package dev.ironwright.invariants.prover;
 
+import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.prover.ProofOutcome.Undecided;
+import dev.ironwright.invariants.prover.ProofRequest.Searches;
 import dev.ironwright.invariants.prover.solver.ObligationSolver;
-import dev.ironwright.invariants.prover.source.Evaluator;
+import dev.ironwright.invariants.prover.solver.QueryFolder;
 import dev.ironwright.invariants.prover.source.SourceIndex;
-import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.InvariantCandidates;
-import dev.ironwright.invariants.prover.system.SymbolicBounds;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
-import dev.ironwright.invariants.prover.system.SymbolicModel;
-import dev.ironwright.invariants.prover.system.TransitionSystem;
-import dev.ironwright.invariants.prover.validation.ModelSizes;
+import dev.ironwright.invariants.prover.validation.CounterexampleReader;
 import dev.ironwright.invariants.prover.validation.Samples;
 import dev.ironwright.invariants.prover.validation.TranslationValidator;
+import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.protocols.Values;
-import dev.ironwright.protocols.When;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ResolvedSources;
-import dev.ironwright.protocols.loader.Variant;
-import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +30,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// One attempt at a proof: translation, validation, solving, and the explanation of a failure.
 /// Another thread may call [#report] when it abandons the run.
@@ -48,6 +45,8 @@ final class ProofRun {
             super("the proof was stopped", null, false, false);
         }
     }
+
+    private static final long SHORT_CHECK_STATES = 10_000;
 
     private final Loaded loadedModel;
     private final ProofRequest request;
@@ -63,7 +62,11 @@ final class ProofRun {
     private volatile int comparisonCount;
     private volatile IntSupplier obligationCount = () -> 0;
     private volatile IntSupplier solverCallCount = () -> 0;
-    private volatile Optional<OpenObligation> openObligation = Optional.empty();
+    private volatile Optional<Report> shortCheck = Optional.empty();
+    private volatile List<ProofOutcome.Unsupported> unsupported = List.of();
+    private final FailureAnalysis analysis = new FailureAnalysis();
+    private final Optional<QueryFolder> queryFolder;
+    private Supplier<List<QueryFolder.Entry>> provedEntries = List::of;
 
     ProofRun(
             Loaded loadedModel,
@@ -74,9 +77,27 @@ final class ProofRun {
         this.request = request;
         this.budget = budget;
         this.progressListener = progressListener;
+        queryFolder = request.emitDirectory().map(QueryFolder::new);
     }
 
     ProofOutcome run() {
+        var outcome = readAndProve();
+        queryFolder.ifPresent(folder -> {
+            var openEntries =
+                    Values.map(
+                            analysis.failures(),
+                            it ->
+                                    new QueryFolder.Entry(
+                                            it.obligation().description(),
+                                            it.answer().label(),
+                                            List.of(),
+                                            List.of()));
+            folder.writeIndex(outcome.label(), Values.concat(provedEntries.get(), openEntries));
+        });
+        return outcome;
+    }
+
+    private ProofOutcome readAndProve() {
         var files = loadedModel.sources().files();
         if (files.isEmpty()) {
             return new ProofOutcome.Unsupported(
@@ -86,31 +107,49 @@ final class ProofRun {
                     Optional.of("Package the sources next to the classes."));
         }
         progressListener.accept("translating the model");
+        var classLoader = loadedModel.model().type().getClassLoader();
+        return ResolvedSources.read(
+                loadedModel.model(),
+                files,
+                sources -> proveOrReject(new SourceIndex(sources, classLoader)));
+    }
+
+    private ProofOutcome proveOrReject(SourceIndex sources) {
         try {
-            return ResolvedSources.read(
-                    loadedModel.model(),
-                    files,
-                    sources ->
-                            Translation.run(
-                                    this::checkDeadline,
-                                    () ->
-                                            prove(
-                                                    new Evaluator(
-                                                            new SourceIndex(
-                                                                    sources,
-                                                                    loadedModel
-                                                                            .model()
-                                                                            .type()
-                                                                            .getClassLoader())))));
+            return Translation.run(this::checkDeadline, () -> prove(translate(sources)));
         } catch (UnsupportedConstructException e) {
-            return new ProofOutcome.Unsupported(
-                    e.construct(),
-                    e.line() == 0 ? files.getFirst().simpleName() : e.file(),
-                    e.line(),
-                    e.remedy());
+            unsupported = allUnsupported(e, sources);
+            return unsupported.getFirst();
         } catch (Stopped _) {
             return stoppedOutcome();
         }
+    }
+
+    /// Translates the model again, and continues after each rejection.
+    private List<ProofOutcome.Unsupported> allUnsupported(
+            UnsupportedConstructException first, SourceIndex sources) {
+        var rejections = new ArrayList<>(List.of(first));
+        try {
+            Rejections.collect(
+                    rejections,
+                    () ->
+                            Translation.run(
+                                    this::checkDeadline,
+                                    () -> TranslatedModel.of(loadedModel, request, sources)));
+        } catch (RuntimeException | AssertionError | Stopped _) {
+            // The translation cannot continue with a substitute. The rejections so far remain
+            // valid.
+        }
+        var mainFile = loadedModel.sources().files().getFirst().simpleName();
+        return rejections.stream()
+                .map(it ->
+                        new ProofOutcome.Unsupported(
+                                it.construct(),
+                                it.line() == 0 ? mainFile : it.file(),
+                                it.line(),
+                                it.remedy()))
+                .distinct()
+                .toList();
     }
 
     private void checkDeadline() {
@@ -122,8 +161,12 @@ final class ProofRun {
     Undecided stoppedOutcome() {
         return new Undecided(
                 budget.isCancelled() ? Undecided.Cause.CANCELLED : Undecided.Cause.TIME_LIMIT,
-                openObligation,
+                firstOpenObligation(),
                 List.of());
+    }
+
+    private Optional<OpenObligation> firstOpenObligation() {
+        return analysis.failures().stream().map(ProofFindings.Failure::obligation).findFirst();
     }
 
     ProofReport report(ProofOutcome outcome) {
@@ -143,100 +186,120 @@ final class ProofRun {
                     parameters,
                     assumptions,
                     isProved ? generatedInvariants : List.of(),
+                    new ProofFindings(shortCheck, analysis.failures(), unsupported),
                     statistics);
         }
     }
 
-    static ModelSizes sizesOf(Loaded loadedModel, ProofRequest request, Model model) {
-        var scope = request.scope();
-        var baseSettings =
-                new HashMap<>(loadedModel.variant().map(Variant::settings).orElse(Map.of()));
-        baseSettings.putAll(scope.fixedBounds());
-        return new ModelSizes(
-                model,
-                scope.keptMaximums(),
-                baseSettings,
-                scope.fixedBounds().keySet(),
-                scope.network());
+    private TranslatedModel translate(SourceIndex sources) {
+        var translated = TranslatedModel.of(loadedModel, request, sources);
+        omittedClaims.putAll(translated.omittedClaims());
+        parameters =
+                Values.concat(
+                        translated.model().bounds().descriptions(),
+                        translated.model().boundsChecks());
+        assumptions = translated.describeAssumptions(request);
+        return translated;
     }
 
-    private ProofOutcome prove(Evaluator evaluator) {
-        var sizes =
-                sizesOf(
-                        loadedModel,
-                        request,
-                        ClaimSelection.withProofOnlyClaims(
-                                loadedModel.model(), evaluator.sources()));
-        var selection = ClaimSelection.of(sizes.model(), request);
-        omittedClaims.putAll(selection.omittedClaims());
-        var scope = request.scope();
-        var bounds =
-                new SymbolicBounds(
-                        evaluator,
-                        sizes.model().bounds(),
-                        scope.keptMaximums(),
-                        scope.fixedBounds());
-        parameters = bounds.descriptions();
-        var model = SymbolicModel.of(evaluator, sizes.model(), bounds, scope.network());
-        parameters = Values.concat(parameters, model.boundsChecks());
-assumptions = describeAssumptions(model, selection);
-        var claims = translateClaims(selection, model.system(), evaluator.sources());
+    private ProofOutcome prove(TranslatedModel translated) {
         var loadingFailure = ObligationSolver.loadingFailure();
         if (loadingFailure.isPresent()) {
             return new ProofOutcome.SolverUnavailable(loadingFailure.get());
         }
-        var search = prepareSearch(model, sizes, selection, claims);
-        openObligation = search.run();
+        var finder =
+                Optional.of(translated)
+                        .filter(_ -> request.strategy().searches() == Searches.ALL)
+                        .map(it ->
+                                FailureAnalysis.modelFinderFor(
+                                        it.model(), it.sizes(), budget::isExhausted));
+        var solver =
+                new ObligationSolver(
+                        translated.model().universes(),
+                        request.seed(),
+                        queryFolder,
+                        finder,
+                        budget::isExhausted);
+        var obligations =
+                new Obligations(
+                        translated.model(), solver, request.strategy().isBrief(), progressListener);
+        solverCallCount = solver::queryCount;
+        obligationCount = obligations::dischargedCount;
+        var search = prepareSearch(translated, obligations);
+        provedEntries = () -> obligations.indexFor(search.claims());
+        var violation = runShortCheck(translated);
+        if (violation.isPresent()) {
+            return violation.get();
+        }
+        Predicate<Obligations.Failure> onFailure =
+                failure -> {
+                    var reader =
+                            new CounterexampleReader(
+                                    translated.model(),
+                                    translated.sizes(),
+                                    obligations.state(),
+                                    search.claims());
+                    finder.ifPresentOrElse(
+                            it -> analysis.addExplained(failure, it, reader),
+                            () -> analysis.add(failure));
+                    return finder.isPresent();
+                };
+        boolean succeeds =
+                request.strategy().assumesLemmas()
+                        ? search.runAssumingLemmas(onFailure)
+                        : search.run(onFailure);
         search.droppedLemmas()
                 .forEach((name, obligation) ->
                         omittedClaims.put(name, "not proved that " + obligation.description()));
-        if (openObligation.isEmpty()) {
-            provedClaims = Values.map(search.claims(), SymbolicClaim::name);
-            generatedInvariants = Values.map(search.guesses(), GuessedInvariant::name);
-            return new ProofOutcome.Proved();
+        if (succeeds) {
+            return success(translated, search);
         }
-        if (!request.strategy().searchesCounterexamples()) {
-            return new Undecided(Undecided.Cause.SOLVER, openObligation, List.of());
+        if (finder.isEmpty()) {
+            return new Undecided(Undecided.Cause.SOLVER, firstOpenObligation(), List.of());
         }
-
         var outcome =
-                new CounterexampleSearch(sizes, budget, progressListener)
+                new CounterexampleSearch(translated.sizes(), budget, progressListener)
                         .explain(
-                                openObligation.orElseThrow(),
-                                selection.requiredClaims(),
-                                search.claims());
+                                analysis, translated.selection().requiredClaims(), search.claims());
         return outcome instanceof Undecided && budget.isExhausted() ? stoppedOutcome() : outcome;
     }
 
-    /// Returns the required claims and the supported lemmas, in declaration order.
-    private List<SymbolicClaim> translateClaims(
-            ClaimSelection selection, TransitionSystem system, SourceIndex sources) {
-        var types = new ArrayList<>(Values.concat(selection.requiredClaims(), selection.lemmas()));
-        types.sort(Comparator.comparingInt(type -> sources.declarationIndexOf(type.record())));
-        var claims = new ArrayList<SymbolicClaim>();
-        for (var type : types) {
-            try {
-                claims.add(SymbolicClaim.of(system, type));
-            } catch (UnsupportedConstructException e) {
-                if (selection.requiredClaims().contains(type)) {
-                    throw e;
-                }
-                omittedClaims.put(
-                        type.name(),
-                        "not supported: " + e.construct() + " (" + e.file() + ":" + e.line() + ")");
-            }
+    private ProofOutcome success(TranslatedModel translated, ProofSearch search) {
+        var names = Values.map(search.claims(), SymbolicClaim::name);
+        if (request.strategy().assumesLemmas()) {
+            var requiredNames =
+                    Values.map(translated.selection().requiredClaims(), ClaimType::name);
+            return new ProofOutcome.Conditional(
+                    requiredNames, Values.filter(names, it -> !requiredNames.contains(it)));
         }
-        return claims;
+        provedClaims = names;
+        generatedInvariants = Values.map(search.guesses(), GuessedInvariant::name);
+        return new ProofOutcome.Proved();
+    }
+
+    /// Finds what a proof assumes to be absent, such as an overflow, and what makes it vacuous.
+    private Optional<ProofOutcome> runShortCheck(TranslatedModel translated) {
+        if (request.strategy().searches() == Searches.NONE) {
+            return Optional.empty();
+        }
+        progressListener.accept("checking the model briefly");
+        var check =
+                new ShortSearch(SHORT_CHECK_STATES, budget)
+                        .run(translated.sizes().base(), translated.selection().requiredClaims());
+        if (!ShortSearch.isViolation(check)) {
+            checkDeadline();
+        }
+        shortCheck = Optional.of(check);
+        return shortCheck
+                .filter(ShortSearch::isViolation)
+                .map(it -> new ProofOutcome.Violated(OpenObligation.refutedBy(it.verdict()), it));
     }
 
     /// Guesses invariants from sampled states, and validates the translation in them.
-    private ProofSearch prepareSearch(
-            SymbolicModel model,
-            ModelSizes sizes,
-            ClaimSelection selection,
-            List<SymbolicClaim> translatedClaims) {
+    private ProofSearch prepareSearch(TranslatedModel translated, Obligations obligations) {
         progressListener.accept("comparing the translation with the compiled model");
-        var samples = new Samples(model.system(), sizes);
+        var model = translated.model();
+        var samples = new Samples(model.system(), translated.sizes());
         var guessGroups =
                 Values.map(
                         InvariantCandidates.of(model.system()),
@@ -244,64 +307,25 @@ assumptions = describeAssumptions(model, selection);
         var requiredClaims =
                 Set.copyOf(
                         Values.filter(
-                                translatedClaims,
-                                claim -> selection.requiredClaims().contains(claim.type())));
+                                translated.claims(),
+                                claim ->
+                                        translated
+                                                .selection()
+                                                .requiredClaims()
+                                                .contains(claim.type())));
         var claims = new ArrayList<SymbolicClaim>();
-        for (var claim : translatedClaims) {
+        for (var claim : translated.claims()) {
             if (requiredClaims.contains(claim) || samples.satisfy(claim)) {
                 claims.add(claim);
             } else {
                 omittedClaims.put(claim.name(), "false in a sampled state");
             }
         }
-        var solver =
-                new ObligationSolver(
-                        model.universes(),
-                        request.seed(),
-                        request.emitDirectory(),
-                        budget::isExhausted);
-        var obligations =
-                new Obligations(model, solver, request.strategy().isBrief(), progressListener);
-        solverCallCount = solver::queryCount;
-        obligationCount = obligations::dischargedCount;
         var search = new ProofSearch(obligations, claims, requiredClaims, guessGroups);
+        var roles = GuessedInvariant.rolesByPath(search.guesses());
         comparisonCount =
-                new TranslationValidator(
-                                model,
-                                translatedClaims,
-                                samples,
-                                GuessedInvariant.rolesByPath(search.guesses()))
-                        .validate();
+                new TranslationValidator(model, translated.claims(), samples, roles).validate();
         validatedBounds = samples.descriptions();
         return search;
-    }
-
-    private List<String> describeAssumptions(SymbolicModel model, ClaimSelection selection) {
-        var sentences = new ArrayList<String>();
-        request.scope()
-                .keptMaximums()
-                .forEach(name ->
-                        sentences.add(
-                                "The bound " + name + " does not exceed its @Range maximum."));
-        if (!model.boundsChecks().isEmpty()) {
-            sentences.add("The bounds pass the checks in their constructor and in the setup.");
-        }
-        if (!model.system().layout().roles().isEmpty()) {
-            sentences.add("The network is " + model.system().layout().network().label() + ".");
-        }
-        sentences.addAll(EnvironmentSteps.describeFaults(model.system()));
-        for (var claim : Values.concat(selection.requiredClaims(), selection.lemmas())) {
-            var condition = claim.record().getAnnotation(When.class);
-            if (condition != null) {
-                sentences.add(
-                        claim.name()
-                                + " applies only to bounds for which "
-                                + condition.value()
-                                + " is true.");
-            }
-        }
-        sentences.add("The setup is valid, and states and messages hold no mutable collections.");
-        sentences.add("No integer overflows.");
-        return sentences;
     }
 }

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.prover;
 
 import dev.ironwright.invariants.prover.Obligations.Attempt;
+import dev.ironwright.invariants.prover.Obligations.Failure;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
@@ -11,9 +12,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Finds an order in which a model's claims can be proved.
 ///
@@ -57,49 +58,76 @@ final class ProofSearch {
         return droppedLemmas;
     }
 
-    /// Returns the obligation that prevents a proof, or empty if all remaining claims and guesses
-    /// are proved.
-    Optional<OpenObligation> run() {
+    /// Returns true if all remaining claims and guesses are proved.
+    ///
+    /// @param onFailure receives each obligation that prevents a proof, and returns whether to look
+    ///     for further ones
+    boolean run(Predicate<Failure> onFailure) {
         // An initializer that throws would otherwise be reported as a claim that fails initially.
-        return obligations.proveSetupErrorFree().or(this::proveClaims);
+        return hasNone(obligations.proveSetupErrorFree().stream(), onFailure)
+                && proveClaims(onFailure);
     }
 
-    private Optional<OpenObligation> proveClaims() {
+    /// Like [#run], but attempts only the required claims, and assumes the lemmas without proof.
+    boolean runAssumingLemmas(Predicate<Failure> onFailure) {
+        proveGuesses();
+        var inductiveClaims = new ArrayList<>(claims);
+        var failures =
+                claims.stream()
+                        .filter(requiredClaims::contains)
+                        .flatMap(claim -> failuresOf(claim, inductiveClaims));
+        return hasNone(failures, onFailure);
+    }
+
+    private static boolean hasNone(Stream<Failure> failures, Predicate<Failure> onFailure) {
+        var seen = new ArrayList<Failure>();
+        return failures.allMatch(failure -> seen.add(failure) && onFailure.test(failure))
+                && seen.isEmpty();
+    }
+
+    private boolean proveClaims(Predicate<Failure> onFailure) {
         while (true) {
             proveGuesses();
             var inductiveClaims = withoutImpliedClaims();
             var failedLemmas = new ArrayList<SymbolicClaim>();
+            boolean hasFailed = false;
             for (var claim : List.copyOf(inductiveClaims)) {
-                var openObligation =
-                        obligations.proveInductive(claim, attemptsWith(inductiveClaims));
-                if (openObligation.isEmpty()) {
-                    continue;
-                }
-                if (claim.isStateInvariant()
-                        && obligations.proveImplied(
-                                claim,
-                                Values.filter(
-                                        inductiveClaims, premise -> !premise.equals(claim)))) {
-                    inductiveClaims.remove(claim);
-                } else if (requiredClaims.contains(claim)) {
-                    return openObligation;
-                } else {
+                var failure = failuresOf(claim, inductiveClaims).findFirst();
+                if (failure.isPresent() && requiredClaims.contains(claim)) {
+                    hasFailed = true;
+                    if (!failuresOf(claim, inductiveClaims).allMatch(onFailure)) {
+                        return false;
+                    }
+                } else if (failure.isPresent()) {
                     failedLemmas.add(claim);
-                    droppedLemmas.put(claim.name(), openObligation.get());
+                    droppedLemmas.put(claim.name(), failure.get().obligation());
                 }
             }
-            if (!claims.removeAll(failedLemmas)) {
-                return finish(inductiveClaims);
+            if (hasFailed || !claims.removeAll(failedLemmas)) {
+                boolean isProved =
+                        hasNone(obligations.stepFailures(attemptsWith(inductiveClaims)), onFailure)
+                                && !hasFailed;
+                if (isProved) {
+                    obligations.requireConsistent(claims);
+                }
+                return isProved;
             }
         }
     }
 
-    private Optional<OpenObligation> finish(List<SymbolicClaim> inductiveClaims) {
-        var openObligation = obligations.proveStepsErrorFree(attemptsWith(inductiveClaims));
-        if (openObligation.isEmpty()) {
-            obligations.requireConsistent(claims);
+    /// Returns the open obligations of a claim. If the claim is not inductive but the other
+    /// inductive claims imply it, it has none, and is removed from them.
+    private Stream<Failure> failuresOf(SymbolicClaim claim, List<SymbolicClaim> inductiveClaims) {
+        var attempts = attemptsWith(inductiveClaims);
+        if (obligations.proveInductive(claim, attempts)) {
+            return Stream.empty();
         }
-        return openObligation;
+        var others = Values.filter(inductiveClaims, premise -> !premise.equals(claim));
+        if (claim.isStateInvariant() && obligations.proveImplied(claim, others)) {
+            inductiveClaims.remove(claim);
+            return Stream.empty();
+        }
+        return obligations.inductionFailures(claim, attempts);
     }
 
     private void proveGuesses() {
@@ -111,9 +139,7 @@ final class ProofSearch {
                             new Attempt(claimsWithoutCounting(), Effort.LOW),
                             new Attempt(claims(), Effort.LOW));
             failedGuesses =
-                    Values.filter(
-                            guesses(),
-                            guess -> obligations.proveInductive(guess, attempts).isPresent());
+                    Values.filter(guesses(), guess -> !obligations.proveInductive(guess, attempts));
             for (var group : guessGroups) {
                 group.removeAll(failedGuesses);
             }
@@ -171,7 +197,7 @@ final class ProofSearch {
                 Values.filter(
                         claims,
                         premise -> premise.equals(claim) || assumedClaims.contains(premise));
-        return obligations.proveInductive(claim, List.of(new Attempt(premises, effort))).isEmpty();
+        return obligations.proveInductive(claim, List.of(new Attempt(premises, effort)));
     }
 
     private static boolean addFirstMatch(

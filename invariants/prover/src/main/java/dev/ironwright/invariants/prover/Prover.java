@@ -76,7 +76,7 @@ public final class Prover {
 
     /// Returns the sizes that a proof covers, of the model with its proof-only claims.
     public static ModelSizes coveredSizes(Loaded loadedModel, ProofRequest request) {
-        return ProofRun.sizesOf(loadedModel, request, modelWithProofOnlyClaims(loadedModel));
+        return TranslatedModel.sizesOf(loadedModel, request, modelWithProofOnlyClaims(loadedModel));
     }
 
     /// Waits for the outcome. Returns empty if the task keeps running after it should have stopped.

@@ -148,6 +148,8 @@ class JavaSubsetTest {
                 var s = new ArrayList<>(xs); s.removeAll(Set.of(a)); return s.contains(b) == (b != a && xs.contains(b));
                 var s = new HashSet<>(xs); s.retainAll(List.of(a)); return s.isEmpty() != xs.contains(a);
                 range(a, b).contains(a) == (a <= b)
+                plus(Set.copyOf(xs), a).size() <= Set.copyOf(xs).size() + 1
+                xs.contains(a) || plus(Set.copyOf(xs), a).size() > Set.copyOf(xs).size()
                 only(List.<Figure>of(new Square(a), new Circle(b)), Circle.class).contains(new Circle(b))
                 LongStream.rangeClosed(a, a).boxed().toList().contains((long) a)
                 (HostId.of(Node.class, a).compareTo(HostId.of(Node.class, b)) < 0) == (a < b)
@@ -169,6 +171,7 @@ class JavaSubsetTest {
                 Optional.of(a).filter(x -> x < 1000).get() == a
                 xs.stream().map(x -> 1 % (x + 1000)).toList().size() >= 0
                 !has(xs, 1000)
+                plus(Set.copyOf(xs), 1000).size() > Set.copyOf(xs).size()
                 var s = new HashSet<>(xs); s.removeIf(x -> 1 % (x + 1000) > 1); return true;
                 var s = new HashSet<>(xs); s.removeAll(List.of(1000)); return s.containsAll(xs);
                 ((Square) (Figure) (a < 1000 ? new Square(a) : new Circle(a))).side() == a

@@ -174,7 +174,7 @@ class ProverTest {
                         prove(edited(TOKEN_RING, "return !node.state().holds;", "return true;"))
                                 .outcome());
         assertEquals("Take preserves OneHolder", outcome.obligation().description());
-        assertTrue(outcome.induction().isRefuted());
+        assertTrue(outcome.induction().orElseThrow().isRefuted());
     }
 
     @Test
@@ -326,7 +326,10 @@ class ProverTest {
         var firstQueries = emittedQueries(folder.resolve("first"));
         assertFalse(firstQueries.isEmpty());
         assertTrue(
-                firstQueries.values().stream().allMatch(query -> query.endsWith("(check-sat)\n")));
+                firstQueries.entrySet().stream()
+                        .allMatch(file ->
+                                file.getKey().endsWith("index.json")
+                                        || file.getValue().endsWith("(check-sat)\n")));
         assertEquals(firstQueries, emittedQueries(folder.resolve("second")));
     }
 

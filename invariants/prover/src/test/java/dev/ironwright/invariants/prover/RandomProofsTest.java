@@ -26,6 +26,13 @@ class RandomProofsTest {
     /// The numbers of lemmas that were proved, and that the solver had to reject.
     private record LemmaCounts(long proved, long rejectedBySolver) {}
 
+    @Tag("integration")
+    @Test
+    void provedLemmasHoldInAFewRandomModels() {
+        var counts = checkModels(3);
+        assertTrue(counts.proved + counts.rejectedBySolver > 0, counts::toString);
+    }
+
     @Tag("long")
     @Test
     void provedLemmasHoldInManyRandomModels() {

@@ -15,6 +15,8 @@ import dev.ironwright.invariants.Checker;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Map;
 import java.util.Optional;
@@ -331,5 +333,46 @@ class SoundnessTest {
                             public int value() { return Math.max(0, value); }
                         }
                         """));
+    }
+
+    @Test
+    void sealedGhostIsNotAssumedToKeepItsInitialClass() {
+        var source =
+                edited(
+                        edited(MODEL, "return stay();", "return skip(\"is correct\");"),
+                        "new Setup()",
+                        "new Setup().ghost(new Zero())");
+        assertFaultyAndNotProved(
+                withMembers(
+                        source,
+                        """
+                        sealed interface Count extends Ghost<Count> {}
+                        record Zero() implements Count { public Count after(HostStep step) { return new One(); } }
+                        record One() implements Count { public Count after(HostStep step) { return new Many(); } }
+                        record Many() implements Count { public Count after(HostStep step) { return this; } }
+                        record Few(Count count) implements Invariant {
+                            public boolean holds() { return !(count instanceof Many); }
+                        }
+                        """));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "plus(none.get(), 1)",
+                "filter(none.get(), x -> x > 0)",
+                "map(none.get(), x -> x)",
+                "intersection(none.get(), List.of(1))",
+                "difference(none.get(), List.of(1))"
+            })
+    void infeasibleBranchDoesNotTurnASetIntoAList(String infeasibleSet) {
+        assertFaultyAndNotProved(
+                withStep(
+                        """
+                        Optional<Set<Integer>> none = Optional.empty();
+                        Set<Integer> set = bounds.key < 1000 ? %s : Set.of(1);
+                        return to(new Node(plus(set, 1).size() == 1, self.log));
+                        """
+                                .formatted(infeasibleSet)));
     }
 }

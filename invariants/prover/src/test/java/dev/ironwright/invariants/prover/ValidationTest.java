@@ -83,6 +83,7 @@ class ValidationTest {
                     Network.UNORDERED               @ Network.UNORDERED_LOSSY
                     new Node(n.level, Set.of())     @ n
                     level <= 2                      @ level <= 1
+                    new Note(self.level)            @ new Note(at.role().size() == 1 ? 7 : self.level)
                     level >= node.before()          @ level == node.before()
                     at.next()                       @ at.role().size() > 7 ? at.self() : at.next()
                     at.next()                       @ at.index() > 7 ? at.self() : at.next()

@@ -99,4 +99,8 @@ public final class CommandLineBuilder {
                 .matcher(backslashEscaped)
                 .replaceAll(match -> "\\\\u%04x".formatted((int) match.group().charAt(0)));
     }
+
+    public CommandLineBuilder addFlag(String name, boolean isSet) {
+        return isSet ? addArgument(name) : this;
+    }
 }

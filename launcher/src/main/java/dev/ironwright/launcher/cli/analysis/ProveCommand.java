@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The `prove` command, which proves safety claims for all values of a model's bounds.
 public final class ProveCommand implements Command {
@@ -45,6 +46,10 @@ public final class ProveCommand implements Command {
                                         "NAME",
                                         "a claim to prove; the other invariants serve as lemmas",
                                         "(may be repeated; default: all safety claims)"),
+                                OptionSpecs.flagOption(
+                                        "--assume-lemmas",
+                                        "attempts only the named properties, and assumes the",
+                                        "other invariants; the result is never a proof"),
                                 OptionSpecs.flagOption(
                                         "--infer",
                                         "infers and prints the lemmas, and uses no other claims",
@@ -78,7 +83,7 @@ public final class ProveCommand implements Command {
                         List.of(
                                 "prove lock",
                                 "prove lock --infer --property MutualExclusion",
-                                "prove paxos-proof --property Agreement --emit obligations"))
+                                "prove paxos-proof --property MajoritiesAgree --emit obligations"))
                 .addPositional(OptionSpecs.modelParameter());
     }
 
@@ -114,8 +119,14 @@ public final class ProveCommand implements Command {
     }
 
     private static ProofRequest parseRequest(ParsedOptions options, ModelChoice modelChoice) {
+        if (options.hasOption("--assume-lemmas") && options.hasOption("--infer")) {
+            throw CommandFailure.usageError(
+                    "--assume-lemmas cannot be combined with --infer, which uses none of the"
+                            + " model's lemmas");
+        }
         var request =
                 ProofRequest.DEFAULT
+                        .withAssumedLemmas(options.hasOption("--assume-lemmas"))
                         .withProperties(options.allValues("--property"))
                         .withKeptMaximums(options.allValues("--keep-maximum"))
                         .withFixedBounds(modelChoice.boundSettings());
@@ -163,9 +174,9 @@ public final class ProveCommand implements Command {
                         .addArgument(modelChoice.modelName())
                         .addClassPath(modelChoice.classPath())
                         .addBoundSettings(modelChoice.boundSettings());
-        if (options.hasOption("--infer")) {
-            rerunCommand.addArgument("--infer");
-        }
+        Stream.of("--infer", "--assume-lemmas")
+                .filter(options::hasOption)
+                .forEach(rerunCommand::addArgument);
         for (var option : List.of("--property", "--keep-maximum")) {
             rerunCommand.addRepeatedOption(option, options.allValues(option));
         }
@@ -199,6 +210,7 @@ public final class ProveCommand implements Command {
         var exitCode =
                 switch (outcome) {
                     case ProofOutcome.Proved _ -> ExitCode.OK;
+                    case ProofOutcome.Conditional _ -> ExitCode.LIMIT;
                     case ProofOutcome.Violated _, ProofOutcome.NotInductive _ ->
                             ExitCode.NOT_INDUCTIVE;
                     case ProofOutcome.Undecided(var cause, var _, var _) ->

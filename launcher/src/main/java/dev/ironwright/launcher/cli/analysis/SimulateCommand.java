@@ -62,6 +62,7 @@ public final class SimulateCommand implements Command {
                                 OptionSpecs.startStateOption(),
                                 OptionSpecs.setBoundOption(),
                                 OptionSpecs.propertyOption(),
+                                OptionSpecs.lemmasOption(),
                                 OptionSpecs.networkOption(),
                                 OptionSpecs.deadlockOption(),
                                 OptionSpecs.formatOption(),
@@ -84,7 +85,7 @@ public final class SimulateCommand implements Command {
         traceFile.rejectStdoutConflict(options.outputFormat());
         var timeLimit =
                 new TimeLimit(options.durationValue("--max-time").orElse(Plan.DEFAULT.maxTime()));
-        var loadedModel = timeLimit.loadWithinLimit(modelChoice::load);
+        var loadedModel = timeLimit.loadWithinLimit(() -> modelChoice.loadWithLemmas(options));
         var sources = loadedModel.compiledModel().sources();
         var commandLine = rerunCommand(modelChoice, walkPlan, options);
         var textConsole = traceFile.isStandardOutput() ? console.redirectedToErr() : console;
@@ -159,6 +160,7 @@ public final class SimulateCommand implements Command {
                 .addClassPath(modelChoice.classPath())
                 .addBoundSettings(modelChoice.boundSettings())
                 .addRepeatedOption("--property", modelChoice.selectedClaims())
+                .addFlag("--lemmas", options.hasOption("--lemmas"))
                 .addOption("--network", options.stringValue("--network"))
                 .addOption("--deadlock", options.stringValue("--deadlock").filter("off"::equals))
                 .addOption("--seed", Optional.of(walkPlan.seed()))

@@ -166,6 +166,7 @@ public record CheckArguments(
                 .addClassPath(modelChoice.classPath())
                 .addBoundSettings(modelChoice.boundSettings())
                 .addRepeatedOption("--property", modelChoice.selectedClaims())
+                .addFlag("--lemmas", options.hasOption("--lemmas"))
                 .addOptions(options.searchOptions().withoutCheckpoint().nonDefaultOptions())
                 .toString();
     }

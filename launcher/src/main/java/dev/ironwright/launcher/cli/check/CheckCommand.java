@@ -48,6 +48,7 @@ public final class CheckCommand implements Command {
                 OptionSpecs.listOf(
                         OptionSpecs.setBoundOption(),
                         OptionSpecs.propertyOption(),
+                        OptionSpecs.lemmasOption(),
                         OptionSpecs.networkOption(),
                         OptionSpecs.deadlockOption(),
                         OptionSpecs.choiceOption(
@@ -248,7 +249,7 @@ public final class CheckCommand implements Command {
         try {
             return Optional.of(
                     timeLimit.loadWithinLimit(
-                            checkArguments.modelChoice()::load,
+                            () -> checkArguments.modelChoice().loadWithLemmas(parsedOptions),
                             FingerprintSet::linkNativeFunctions));
         } catch (RuntimeException e) {
             var failure = CommandFailure.of(e);

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.itf.ItfWriter;
 import dev.ironwright.invariants.itf.TraceOrigin;
 import dev.ironwright.invariants.liveness.GoalObstacle;
@@ -109,6 +110,20 @@ public record ModelChoice(
     /// Loads the model. A seeded bug supplies its own bounds, unless they are overridden.
     public LoadedModel load() {
         return load(compileModel());
+    }
+
+    /// Loads the model, with its `@ProofOnly` claims if `--lemmas` or `--property` asks for any.
+    public LoadedModel loadWithLemmas(ParsedOptions options) {
+        return options.hasOption("--lemmas")
+                ? load(ProofAttempt.withProofOnlyClaims(compileModel()))
+                : loadForClaims(selectedClaims);
+    }
+
+    /// Loads the model, with its `@ProofOnly` claims if it otherwise lacks one of the named claims.
+    public LoadedModel loadForClaims(List<String> claimNames) {
+        var compiled = compileModel();
+        boolean hasAll = claimNames.stream().allMatch(it -> compiled.model().claim(it).isPresent());
+        return load(hasAll ? compiled : ProofAttempt.withProofOnlyClaims(compiled));
     }
 
     public LoadedModel load(Loaded compiledModel) {

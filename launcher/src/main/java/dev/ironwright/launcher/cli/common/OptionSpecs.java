@@ -68,6 +68,10 @@ public final class OptionSpecs {
                 "a list is written --set ids=3,1,2");
     }
 
+    public static OptionSpec lemmasOption() {
+        return flagOption("--lemmas", "also checks the @ProofOnly claims");
+    }
+
     public static OptionSpec propertyOption() {
         return repeatableOption("--property", "NAME", "checks only this claim (may be repeated)");
     }

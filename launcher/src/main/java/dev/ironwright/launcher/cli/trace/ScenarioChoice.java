@@ -2,7 +2,9 @@ package dev.ironwright.launcher.cli.trace;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Scenario;
+import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ModelChoice;
@@ -17,6 +19,7 @@ import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,6 +165,16 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
                         List.of(),
                         network,
                         ClassPathOption.parseEntries(options))
-                .load();
+                .loadForClaims(violatedClaimNames());
+    }
+
+    private List<String> violatedClaimNames() {
+        var names = new ArrayList<String>();
+        for (var line : scenario.lines()) {
+            if (line instanceof ScenarioLine.CheckLine(var _, Assertion.ViolatesClaim(var name))) {
+                names.add(name);
+            }
+        }
+        return names;
     }
 }

@@ -76,7 +76,13 @@ public record PortableInstance(
                         : new ModelClassLoader(classFiles, exact::contains);
         var unnestedTypes = new ArrayList<Class<?>>();
         beside.forEach(name -> unnestedTypes.add(loadClass(name, loader)));
-        var fullModel = Model.of(loadClass(protocol, loader), unnestedTypes);
+        var protocolClass = loadClass(protocol, loader);
+        var lemmas =
+                Stream.concat(Model.parts(protocolClass), unnestedTypes.stream())
+                        .filter(type ->
+                                Model.isProofOnly(type) && claims.contains(type.getSimpleName()))
+                        .toList();
+        var fullModel = Model.of(protocolClass, unnestedTypes).withAdditionalClaims(lemmas);
         var restrictedModel =
                 new Model(
                         fullModel.type(),

@@ -12,7 +12,7 @@ import java.util.Set;
 public record ExpectedProofVerdict(String verdictLabel, Optional<String> failingClaimName) {
 
     public static final List<String> VERDICT_LABELS =
-            List.of("proved", "violated", "not-inductive", "unknown", "unsupported");
+            List.of("proved", "conditional", "violated", "not-inductive", "unknown", "unsupported");
 
     private static final Set<String> LABELS_WITH_CLAIM = Set.of("violated", "not-inductive");
 
@@ -26,7 +26,8 @@ public record ExpectedProofVerdict(String verdictLabel, Optional<String> failing
             throw OptionException.invalidValue(
                     "--expect",
                     text,
-                    "proved, violated[:CLAIM], not-inductive[:CLAIM], unknown or unsupported");
+                    "proved, conditional, violated[:CLAIM], not-inductive[:CLAIM], unknown or"
+                            + " unsupported");
         }
         return new ExpectedProofVerdict(
                 labelAndClaim[0], namesClaim ? Optional.of(labelAndClaim[1]) : Optional.empty());
@@ -54,8 +55,7 @@ public record ExpectedProofVerdict(String verdictLabel, Optional<String> failing
             case ProofOutcome.Violated(var _, var search)
                     when search.verdict() instanceof Verdict.Violated violation ->
                     List.of(violation.property());
-            case ProofOutcome.NotInductive(var _, var induction) ->
-                    induction.brokenClaimNames().stream().sorted().toList();
+            case ProofOutcome.NotInductive it -> it.brokenClaimNames().stream().sorted().toList();
             default -> List.of();
         };
     }

@@ -58,7 +58,7 @@ final class InferringProofRun {
         /// Detects unsupported models, and properties that need no lemmas.
         FIRST,
         INTERMEDIATE,
-        /// Explains a failure, and emits the queries.
+        /// Explains a failure.
         LAST
     }
 
@@ -151,13 +151,16 @@ final class InferringProofRun {
                 new ProofRequest.Strategy(
                         Optional.of(Values.map(lemmas, InferredLemma::name)),
                         stage == Stage.FIRST,
-                        stage == Stage.LAST && request.strategy().searchesCounterexamples());
+                        false,
+                        stage == Stage.LAST
+                                ? request.strategy().searches()
+                                : ProofRequest.Searches.SHORT_CHECK);
         var attemptRequest =
                 new ProofRequest(
                         request.propertyNames(),
                         request.scope(),
                         request.seed(),
-                        request.emitDirectory().filter(_ -> stage == Stage.LAST),
+                        request.emitDirectory(),
                         budget.remaining(),
                         strategy);
         var prefix = "with " + TextFormat.formatCount(lemmas.size(), "lemma") + ": ";
@@ -199,7 +202,7 @@ final class InferringProofRun {
                         .withPlan(report.plan().withOrder(Order.DEPTH_FIRST));
     }
 
-    /// Repeats an attempt if its failure needs an explanation, or its queries are to be emitted.
+    /// Repeats an attempt if its failure needs an explanation.
     private ProofDocument finish(Attempt attempt, Optional<InferenceOutcome> inference) {
         var outcome = attempt.report.outcome();
         if (outcome instanceof Undecided && budget.isExhausted()) {
@@ -207,10 +210,7 @@ final class InferringProofRun {
                     budget.isCancelled() ? Undecided.Cause.CANCELLED : Undecided.Cause.TIME_LIMIT;
             return document(attempt, new Undecided(cause, Optional.empty(), List.of()), inference);
         }
-        var last =
-                outcome instanceof Undecided || request.emitDirectory().isPresent()
-                        ? attempt(attempt.lemmas, Stage.LAST)
-                        : attempt;
+        var last = outcome instanceof Undecided ? attempt(attempt.lemmas, Stage.LAST) : attempt;
         return document(last, last.report.outcome(), inference);
     }
 
@@ -249,6 +249,7 @@ final class InferringProofRun {
                         report.parameters(),
                         report.assumptions(),
                         report.generatedInvariants(),
+                        report.findings(),
                         totals),
                 attempt.model,
                 Optional.of(

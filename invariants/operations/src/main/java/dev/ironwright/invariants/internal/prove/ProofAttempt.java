@@ -35,6 +35,10 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
                     loadedModel.name()
                             + " has no safety claims to prove; add an invariant or a refinement");
         }
+        if (request.strategy().assumesLemmas() && request.propertyNames().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--assume-lemmas needs --property, which names the claim to work on");
+        }
         requireKnownNames("safety claim", request.propertyNames(), claimNames);
         requireKnownNames(
                 "bound with a @Range maximum",
@@ -42,6 +46,16 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
                 boundsWithMaximum(loadedModel.model()).stream()
                         .map(BoundsType.Bound::name)
                         .toList());
+    }
+
+    /// Returns the model with its `@ProofOnly` claims, for commands that check them.
+    public static Loaded withProofOnlyClaims(Loaded model) {
+        return new Loaded(
+                model.name(),
+                Prover.modelWithProofOnlyClaims(model),
+                model.sources(),
+                model.variant(),
+                model.warnings());
     }
 
     /// Returns the names of the claims that a proof can cover.

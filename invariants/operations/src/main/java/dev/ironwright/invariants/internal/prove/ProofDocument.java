@@ -3,14 +3,17 @@ package dev.ironwright.invariants.internal.prove;
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.internal.induct.PacketOrder;
 import dev.ironwright.invariants.prover.OpenObligation;
+import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.report.CheckWarnings;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
@@ -76,39 +79,118 @@ public record ProofDocument(
                     .flatMap(ProofInference::outcome)
                     .ifPresent(it -> InferenceDocument.addFailures(it, out));
         }
+        addWarnings(out);
+        var obligations =
+                new OpenObligationsSection(
+                        proofReport.findings().failures(), loadedModel.sources(), out);
+        obligations.addList();
         switch (proofReport.outcome()) {
             case ProofOutcome.Proved _ -> addProof(out);
+            case ProofOutcome.Conditional(var _, var assumedNames) -> {
+                out.addItems("Assumed without proof", assumedNames);
+                addDroppedLemmas(out);
+            }
             case ProofOutcome.Violated(var obligation, var search) -> {
-                addOpenObligation(obligation, out);
+                if (obligations.failures().isEmpty()) {
+                    out.addText(
+                            Severity.BAD,
+                            1,
+                            "Could not prove that " + obligation.description() + ".");
+                }
                 new CounterexampleWriter(search.instance(), loadedModel.sources(), out)
                         .addCounterexample(search, false);
                 warnAboutExceededMaximums(search.instance(), out);
             }
-            case ProofOutcome.NotInductive(var obligation, var induction) -> {
-                addOpenObligation(obligation, out);
-                addCounterexampleToInduction(obligation, induction, out);
-                warnAboutExceededMaximums(induction.instance(), out);
+            case ProofOutcome.NotInductive(var obligation, var instance, var _, var induction) -> {
+                if (obligations.failures().stream().anyMatch(ProofFindings.Failure::breaksClaim)) {
+                    obligations.addCounterexamples();
+                    induction.ifPresent(obligations::addSuggestedLemmas);
+                    if (PacketOrder.isIgnoredIn(instance)) {
+                        out.addText(PacketOrder.advice(instance));
+                    }
+                } else {
+                    addCounterexampleToInduction(obligation, induction.orElseThrow(), out);
+                }
+                warnAboutExceededMaximums(instance, out);
                 addDroppedLemmas(out);
             }
             case ProofOutcome.Undecided undecided -> {
+                obligations.addCounterexamples();
                 addUndecided(undecided, out);
                 addDroppedLemmas(out);
             }
-            case ProofOutcome.Unsupported _ ->
-                    unsupportedLocation()
-                            .map(span -> span.file().lines().get(span.firstLine() - 1).strip())
-                            .ifPresent(out::addCode);
+            case ProofOutcome.Unsupported first -> addUnsupported(first, out);
             case ProofOutcome.SolverUnavailable(var reason) -> out.addText(reason);
         }
         return out.build(List.of(verdictSentence()));
     }
 
-    /// Returns the line that the prover could not translate, if there is one.
-    public Optional<Span> unsupportedLocation() {
-        if (!(proofReport.outcome()
-                instanceof ProofOutcome.Unsupported(var _, var fileName, int line, var _))) {
-            return Optional.empty();
+    /// Adds the warnings that `check` would give, because a proof of the wrong model also succeeds.
+    private void addWarnings(DocumentBuilder out) {
+        for (var warning : loadedModel.warnings()) {
+            var message = warning.message().replaceAll("\\s*\\R\\s*", " ").replaceFirst("\\.$", "");
+            out.addWarning(
+                    warning.file()
+                            + (warning.line() > 0 ? ":" + warning.line() : "")
+                            + ": "
+                            + message);
         }
+        proofReport
+                .findings()
+                .shortCheck()
+                .ifPresent(check -> {
+                    var scope =
+                            check.verdict() instanceof Verdict.HoldsWithin
+                                    ? "in the first "
+                                            + formatCount(check.census().distinct(), "state")
+                                    : "in a check";
+                    CheckWarnings.of(check)
+                            .forEach(it ->
+                                    out.addWarning(
+                                            scope
+                                                    + boundsPhrase(check.instance())
+                                                    + ", "
+                                                    + it.text()));
+                });
+    }
+
+    private void addUnsupported(ProofOutcome.Unsupported first, DocumentBuilder out) {
+        var all = proofReport.findings().unsupported();
+        if (all.size() > 1) {
+            out.addHeading(all.size() + " unsupported constructs");
+        }
+        for (var construct : all.isEmpty() ? List.of(first) : all) {
+            if (all.size() > 1) {
+                out.addText(describeUnsupported(construct, ""));
+            }
+            locationOf(construct)
+                    .ifPresent(span ->
+                            out.addCode(span.file().lines().get(span.firstLine() - 1).strip()));
+        }
+    }
+
+    private String describeUnsupported(ProofOutcome.Unsupported unsupported, String introduction) {
+        var fileName =
+                locationOf(unsupported).map(span -> span.file().name()).orElse(unsupported.file());
+        return "%s%s: %s%s.%s"
+                .formatted(
+                        fileName,
+                        unsupported.line() > 0 ? ":" + unsupported.line() : "",
+                        introduction,
+                        unsupported.construct(),
+                        unsupported.remedy().map(text -> " " + text).orElse(""));
+    }
+
+    /// Returns the first line that the prover could not translate, if there is one.
+    public Optional<Span> unsupportedLocation() {
+        return proofReport.outcome() instanceof ProofOutcome.Unsupported it
+                ? locationOf(it)
+                : Optional.empty();
+    }
+
+    public Optional<Span> locationOf(ProofOutcome.Unsupported unsupported) {
+        var fileName = unsupported.file();
+        int line = unsupported.line();
         var files = loadedModel.sources().files();
         return files.stream()
                 .filter(file -> file.name().equals(fileName))
@@ -168,10 +250,6 @@ public record ProofDocument(
         }
     }
 
-    private static void addOpenObligation(OpenObligation obligation, DocumentBuilder out) {
-        out.addText(Severity.BAD, 1, "Could not prove that " + obligation.description() + ".");
-    }
-
     private static void addCounterexampleToInduction(
             OpenObligation obligation, InductionReport induction, DocumentBuilder out) {
         new InductionDocument(induction)
@@ -205,9 +283,7 @@ public record ProofDocument(
     }
 
     private static void addUndecided(ProofOutcome.Undecided undecided, DocumentBuilder out) {
-        if (undecided.cause() != ProofOutcome.Undecided.Cause.SOLVER) {
-            undecided.obligation().ifPresent(obligation -> addOpenObligation(obligation, out));
-        }
+
         if (!undecided.searchedInstances().isEmpty()) {
             var searchedBounds =
                     undecided.searchedInstances().stream()
@@ -230,26 +306,25 @@ public record ProofDocument(
         return switch (proofReport.outcome()) {
             case ProofOutcome.Proved _ -> Sentence.good("Proved: ", describeProof());
             case ProofOutcome.Violated(var _, var search) -> describeViolation(search);
-            case ProofOutcome.NotInductive(var _, var induction) ->
+            case ProofOutcome.Conditional(var claimNames, var assumedNames) ->
+                    Sentence.caution(
+                            "Conditional: ",
+                            "the obligations of %s hold, with %s assumed. This is not a proof; run prove without --assume-lemmas for one."
+                                    .formatted(
+                                            TextFormat.joinWithAnd(claimNames),
+                                            formatCount(assumedNames.size(), "other invariant")));
+            case ProofOutcome.NotInductive(var _, var instance, var _, var _) ->
                     Sentence.bad(
                             "Not inductive: ",
                             "there is a counterexample to induction%s. The claims may still be"
-                                            .formatted(boundsPhrase(induction.instance()))
+                                            .formatted(boundsPhrase(instance))
                                     + " true. "
-                                    + inductionAdvice(induction.instance()));
+                                    + inductionAdvice(instance));
             case ProofOutcome.Undecided undecided ->
                     Sentence.caution("Unknown: ", describeUndecided(undecided));
-            case ProofOutcome.Unsupported(var construct, var fileName, int line, var remedy) ->
+            case ProofOutcome.Unsupported it ->
                     Sentence.caution(
-                            "Unsupported: ",
-                            "%s: prove does not support %s.%s"
-                                    .formatted(
-                                            unsupportedLocation()
-                                                            .map(span -> span.file().name())
-                                                            .orElse(fileName)
-                                                    + (line > 0 ? ":" + line : ""),
-                                            construct,
-                                            remedy.map(text -> " " + text).orElse("")));
+                            "Unsupported: ", describeUnsupported(it, "prove does not support "));
             case ProofOutcome.SolverUnavailable _ ->
                     Sentence.bad(
                             "Error: ",
@@ -269,7 +344,7 @@ public record ProofDocument(
                     + " --property.";
         }
         return proofReport.droppedLemmas().isEmpty()
-                ? "Add lemmas, such as those that infer finds."
+                ? "Add a lemma that excludes its first state, or try --infer."
                 : "First fix the lemmas that the proof could not use.";
     }
 
@@ -304,7 +379,7 @@ public record ProofDocument(
                 headline.text().replaceFirst("\\.$", "") + boundsPhrase(search.instance()) + ".");
     }
 
-    private static String describeUndecided(ProofOutcome.Undecided undecided) {
+    private String describeUndecided(ProofOutcome.Undecided undecided) {
         return switch (undecided.cause()) {
             case SOLVER ->
                     "the solver could not prove %s. %s"
@@ -313,25 +388,15 @@ public record ProofDocument(
                                             .obligation()
                                             .map(it -> "that " + it.description())
                                             .orElse("the claims"),
-                                    adviceFor(undecided));
+                                    OpenObligationsSection.adviceFor(
+                                            proofReport.findings().failures().getFirst()));
             case TIME_LIMIT ->
                     "the time limit expired, so nothing was proved. Increase --max-time.";
             case CANCELLED -> "the proof was cancelled, so nothing was proved.";
         };
     }
 
-    private static String adviceFor(ProofOutcome.Undecided undecided) {
-        boolean concernsInitialStates =
-                undecided.obligation().filter(it -> it.actionName().isEmpty()).isPresent();
-        return concernsInitialStates
-                ? "This may be false at other bounds, and lemmas cannot help. Search at the bounds"
-                        + " that you suspect with --set NAME=VALUE."
-                : "The claims may be false at other bounds, or need more lemmas. Search at the"
-                        + " bounds that you suspect with --set NAME=VALUE, run infer at larger"
-                        + " bounds, or try another --seed.";
-    }
-
-    private static String boundsPhrase(Instance instance) {
+    static String boundsPhrase(Instance instance) {
         var boundsText = formatBounds(instance);
         return boundsText.isEmpty() ? "" : " at " + boundsText;
     }

@@ -5,6 +5,7 @@ import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Nulls;
+import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.Subsets;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicFaults;
@@ -48,7 +49,9 @@ public final class Library {
 
     /// Evaluates `new type(arguments)`.
     public static Value construct(Class<?> type, List<Value> arguments) {
-if (arguments.contains(Marker.UNDEFINED)) { return Marker.UNDEFINED; }
+        if (arguments.contains(Marker.UNDEFINED)) {
+            return Marker.UNDEFINED;
+        }
         if (isPlainRecord(type)) {
             return new Composite(type, arguments);
         }
@@ -69,7 +72,9 @@ if (arguments.contains(Marker.UNDEFINED)) { return Marker.UNDEFINED; }
     }
 
     public static Value callStatic(LibraryCall call) {
-if (call.isUnreachable()) { return Marker.UNDEFINED; }
+        if (call.isUnreachable()) {
+            return Marker.UNDEFINED;
+        }
         return switch (call.owner()) {
             case "Math", "Integer", "Long" -> NumberMethods.callStatic(call);
             case "Values" -> ValuesMethods.callStatic(call);
@@ -101,7 +106,9 @@ if (call.isUnreachable()) { return Marker.UNDEFINED; }
 
     /// Evaluates an instance method for one alternative of its receiver.
     public static Value call(Value receiver, LibraryCall call) {
-if (call.isUnreachable()) { return Marker.UNDEFINED; }
+        if (call.isUnreachable()) {
+            return Marker.UNDEFINED;
+        }
         return switch (receiver) {
             case SymbolicCollection collection -> CollectionMethods.call(collection, call);
             case SymbolicMap map -> MapMethods.call(map, call);
@@ -113,7 +120,10 @@ if (call.isUnreachable()) { return Marker.UNDEFINED; }
                     when scalar.type() == String.class && call.name().equals("formatted") ->
                     format(scalar, call);
             case Scalar scalar -> NumberMethods.call(scalar, call);
-            case Opaque(Layout layout) -> new Opaque(SetupMethods.call(layout, call));
+            case Opaque(Layout layout) ->
+                    new Opaque(
+                            Rejections.recover(
+                                    () -> SetupMethods.call(layout, call), () -> layout));
             case Opaque(SymbolicFaults faults) -> new Opaque(FaultsMethods.call(faults, call));
             case Opaque(Layout.HostContext context) -> SetupMethods.callLocal(context, call);
             case Composite composite -> ModellingMethods.call(composite, call);

@@ -27,10 +27,12 @@ public record LibraryCall(String owner, String name, List<Value> arguments) {
     }
 
     /// Returns true if an argument has no value, because it throws or is on an infeasible path. The
-/// call then has no result either. One made from placeholders could be of the wrong kind.
-boolean isUnreachable() { return arguments.contains(Value.Marker.UNDEFINED); }
+    /// call then has no result either. One made from placeholders could be of the wrong kind.
+    boolean isUnreachable() {
+        return arguments.contains(Value.Marker.UNDEFINED);
+    }
 
-Value argument(int index) {
+    Value argument(int index) {
         return arguments.get(index);
     }
 

@@ -21,7 +21,14 @@ public final class Interpretation {
     private final Map<String, ToLongFunction<List<Long>>> computedFunctions;
     private final Map<Long, Long> valuesByVariableId = new HashMap<>();
     private final Aggregates aggregates;
+    private final Functions defaults;
     private final Random random = new Random(1);
+
+    /// Gives the values of functions by name.
+    @FunctionalInterface
+    public interface Functions {
+        long valueOf(String name, List<Long> arguments);
+    }
 
     /// Creates an interpretation with empty tables.
     ///
@@ -29,6 +36,15 @@ public final class Interpretation {
     /// @param computedFunctions defines the functions that have no table, by name
     public Interpretation(
             Aggregates aggregates, Map<String, ToLongFunction<List<Long>>> computedFunctions) {
+        this(aggregates, computedFunctions, (_, _) -> 0);
+    }
+
+    /// @param defaults gives the values that are not in a table
+    Interpretation(
+            Aggregates aggregates,
+            Map<String, ToLongFunction<List<Long>>> computedFunctions,
+            Functions defaults) {
+        this.defaults = defaults;
         this.aggregates = aggregates;
         this.computedFunctions = computedFunctions;
     }
@@ -43,7 +59,15 @@ public final class Interpretation {
         return evaluate(formula) != 0;
     }
 
-    private long evaluate(Term term) {
+    /// Returns the tuples that the closed body of an aggregate yields.
+    public Set<List<Long>> tuplesOf(Term body) {
+        var tuples = new HashSet<List<Long>>();
+        collectTuples(body, tuples);
+        return tuples;
+    }
+
+    /// Evaluates a closed term.
+    public long evaluate(Term term) {
         return switch (term.operator()) {
             case NUMBER -> term.value();
             case VARIABLE -> Objects.requireNonNull(valuesByVariableId.get(term.value()));
@@ -123,12 +147,12 @@ public final class Interpretation {
             }
             table.put(arguments, evaluateAggregate(family.operator(), family.body()));
         }
-        return table.getOrDefault(arguments, 0L);
+        var value = table.get(arguments);
+        return value != null ? value : defaults.valueOf(application.name(), arguments);
     }
 
     private long evaluateAggregate(Operator operator, Term body) {
-        var tuples = new HashSet<List<Long>>();
-        collectTuples(body, tuples);
+        var tuples = tuplesOf(body);
         return operator == Operator.SIZE
                 ? tuples.size()
                 : tuples.stream().mapToLong(List::getFirst).min().orElse(-1);

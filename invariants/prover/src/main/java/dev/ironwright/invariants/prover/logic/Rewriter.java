@@ -68,7 +68,7 @@ public final class Rewriter {
         return transformation.apply(rebuild(term, arguments));
     }
 
-    private static Term rebuild(Term term, List<Term> arguments) {
+    static Term rebuild(Term term, List<Term> arguments) {
         return switch (term.operator()) {
             case AND -> Terms.and(arguments);
             case OR -> Terms.or(arguments);

@@ -50,6 +50,11 @@ public final class SmtLib {
 
     /// Returns the declarations and assertions for formulas that contain no aggregates.
     public static String script(List<Term> formulas, Triggers triggers) {
+        return script(formulas, List.of(), triggers);
+    }
+
+    /// Returns a script whose first assertions have these distinct names.
+    public static String script(List<Term> formulas, List<String> names, Triggers triggers) {
         var commands = new LinkedHashSet<String>();
         commands.add("(set-logic ALL)");
         commands.add(triggers == Triggers.AUTOMATIC ? RANGE_MACRO : RANGE_FUNCTION);
@@ -71,11 +76,15 @@ public final class SmtLib {
                 }
             });
         }
-        formulas.stream()
-                .filter(formula -> !formula.isTrue())
-                .forEach(formula ->
-                        commands.add(
-                                "(assert " + format(formula, triggers == Triggers.GUARDS) + ")"));
+        for (int i = 0; i < formulas.size(); i++) {
+            if (!formulas.get(i).isTrue()) {
+                var text = format(formulas.get(i), triggers == Triggers.GUARDS);
+                commands.add(
+                        i < names.size()
+                                ? "(assert (! %s :named |%s|))".formatted(text, names.get(i))
+                                : "(assert " + text + ")");
+            }
+        }
         return renumberVariables(String.join("\n", commands)) + "\n";
     }
 
@@ -106,14 +115,19 @@ public final class SmtLib {
     }
 
     private static String symbolOf(Term term) {
-        if (!term.is(Operator.FUNCTION)) {
-            return term.operator().symbol();
-        }
-        return "$"
-                + ILLEGAL_SYMBOL_CHARACTER
-                        .matcher(term.name())
-                        .replaceAll(match ->
-                                "%" + Integer.toHexString(match.group().codePointAt(0)) + "%");
+        return term.is(Operator.FUNCTION) ? functionSymbol(term.name()) : term.operator().symbol();
+    }
+
+    /// Returns the symbol of the uninterpreted function with this name.
+    public static String functionSymbol(String name) {
+        return "$" + escape(name);
+    }
+
+    /// Encodes the characters that some solvers do not accept in a symbol.
+    public static String escape(String name) {
+        return ILLEGAL_SYMBOL_CHARACTER
+                .matcher(name)
+                .replaceAll(match -> "%" + Integer.toHexString(match.group().codePointAt(0)) + "%");
     }
 
     private void print(Term term) {

@@ -1,9 +1,19 @@
 package dev.ironwright.invariants.prover.solver;
 
+import java.util.Locale;
+
 /// The result of one solver query.
-enum Answer {
+public enum Answer {
     UNSAT,
     /// The query has a model, which may be spurious because the axioms about sizes are incomplete.
     SAT,
-    UNKNOWN
+    /// The solver reached its limit on work.
+    RESOURCE_LIMIT,
+    /// The solver has no method for the query, or was interrupted.
+    UNKNOWN;
+
+    /// Returns the answer's name in reports.
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 }

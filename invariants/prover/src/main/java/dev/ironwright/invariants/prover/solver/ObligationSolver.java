@@ -9,11 +9,9 @@ import dev.ironwright.invariants.prover.logic.SmtLib;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.protocols.Values;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -21,12 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Shows that premises exclude a goal, by trying tactics and splitting the goal into cases.
 public final class ObligationSolver {
     private static final int MAX_SPLIT_DEPTH = 3;
-    private static final int MAX_FILE_NAME_LENGTH = 120;
 
     /// How much work to spend on an obligation.
     public enum Effort {
@@ -35,24 +31,40 @@ public final class ObligationSolver {
         FULL
     }
 
+    /// A formula that an obligation assumes.
+    public record Premise(String name, Term formula) {}
+
+    /// The answer for an obligation, which is proved only if that is [Answer#UNSAT].
+    ///
+    /// @param queryFiles the emitted queries that together prove it
+    public record Result(Answer answer, List<String> queryFiles) {
+        public boolean isProved() {
+            return answer == Answer.UNSAT;
+        }
+    }
+
     private final List<AggregateAxioms.Universe> universes;
     private final int seed;
-    private final Optional<Path> emitDirectory;
+    private final Optional<QueryFolder> queryFolder;
+    private final Optional<ModelFinder> modelFinder;
     private final BooleanSupplier shouldStop;
     private final AtomicInteger queryCount = new AtomicInteger();
 
     /// Creates a solver. Call [#loadingFailure] first.
     ///
-    /// @param emitDirectory receives each query as a file
+    /// @param queryFolder receives each query as a file
+    /// @param modelFinder spares the costly tactics an obligation that has a small counterexample
     /// @param shouldStop interrupts a running query, whose answer is then unknown
     public ObligationSolver(
             List<AggregateAxioms.Universe> universes,
             int seed,
-            Optional<Path> emitDirectory,
+            Optional<QueryFolder> queryFolder,
+            Optional<ModelFinder> modelFinder,
             BooleanSupplier shouldStop) {
         this.universes = universes;
         this.seed = seed;
-        this.emitDirectory = emitDirectory;
+        this.queryFolder = queryFolder;
+        this.modelFinder = modelFinder;
         this.shouldStop = shouldStop;
     }
 
@@ -71,12 +83,12 @@ public final class ObligationSolver {
         return queryCount.get();
     }
 
-    /// Returns true only if the premises and the goal cannot all be true.
+    /// Tries to show that the premises and the goal cannot all be true.
     ///
     /// @param name describes the obligation in emitted files
-    public boolean refutes(String name, List<Term> premises, Term goal, Effort effort) {
-        var remainingGoal = withoutExcludedViolations(goal, premises);
-        return refutesByCases(
+    public Result refute(String name, List<Premise> premises, Term goal, Effort effort) {
+        var remainingGoal = withoutExcludedViolations(goal, formulasOf(premises));
+        return refuteByCases(
                 name,
                 premises,
                 remainingGoal,
@@ -86,8 +98,12 @@ public final class ObligationSolver {
     }
 
     /// Returns true if a short query shows that the premises contradict each other.
-    public boolean findsContradiction(List<Term> premises) {
-        return query("premises are consistent", premises, Terms.TRUE, Tactic.QUICK) == Answer.UNSAT;
+    public boolean findsContradiction(List<Premise> premises) {
+        return query("premises are consistent", premises, Terms.TRUE, Tactic.QUICK).isProved();
+    }
+
+    public static List<Term> formulasOf(List<Premise> premises) {
+        return Values.map(premises, Premise::formula);
     }
 
     /// Removes the existential formulas that a premise denies. This settles the obligations of
@@ -110,72 +126,79 @@ public final class ObligationSolver {
 
     /// Tries the cheap tactics, then the cases, and the costly tactics only on a goal that is not
     /// split further.
-    private boolean refutesByCases(
+    private Result refuteByCases(
             String name,
-            List<Term> premises,
+            List<Premise> premises,
             Term goal,
             Effort effort,
             int remainingSplits,
             GoalCases splitter) {
         if (goal.isFalse()) {
-            return true;
+            return new Result(Answer.UNSAT, List.of());
         }
         var cases = remainingSplits == 0 ? List.of(goal) : splitter.split(goal);
+        var failure = Answer.UNKNOWN;
         for (var tactic :
                 effort == Effort.LOW || cases.size() > 1
                         ? Tactic.CHEAP
                         : List.of(Tactic.values())) {
-            var answer = query(name, premises, goal, tactic);
-            if (answer == Answer.UNSAT || answer == Answer.SAT && tactic == Tactic.QUICK) {
-                return answer == Answer.UNSAT;
+            var result = query(name, premises, goal, tactic);
+            if (result.isProved() || result.answer == Answer.SAT && tactic == Tactic.QUICK) {
+                return result;
+            }
+            if (result.answer == Answer.RESOURCE_LIMIT) {
+                failure = result.answer;
+            }
+            boolean precedesCostlyWork =
+                    remainingSplits == MAX_SPLIT_DEPTH && tactic == Tactic.CHEAP.getLast();
+            if (precedesCostlyWork && hasSmallModel(premises, goal)) {
+                return new Result(Answer.SAT, List.of());
             }
         }
-        return cases.size() > 1
-                && IntStream.range(0, cases.size())
-                        .allMatch(i ->
-                                refutesByCases(
-                                        name + " case " + (i + 1),
-                                        premises,
-                                        cases.get(i),
-                                        effort,
-                                        remainingSplits - 1,
-                                        splitter));
+        if (cases.size() <= 1) {
+            return new Result(failure, List.of());
+        }
+        var files = new ArrayList<String>();
+        for (int i = 0; i < cases.size(); i++) {
+            var result =
+                    refuteByCases(
+                            name + " case " + (i + 1),
+                            premises,
+                            cases.get(i),
+                            effort,
+                            remainingSplits - 1,
+                            splitter);
+            if (!result.isProved()) {
+                return result;
+            }
+            files.addAll(result.queryFiles);
+        }
+        return new Result(Answer.UNSAT, files);
     }
 
-    private Answer query(String name, List<Term> premises, Term goal, Tactic tactic) {
-        var script = tactic.script(premises, goal, universes);
-        if (script.isEmpty()) {
-            return Answer.UNKNOWN;
-        }
-        Translation.checkDeadline();
-        var answer = Z3.check(script.get(), tactic.resourceLimit(), seed, shouldStop);
-        Translation.checkDeadline();
-        int queryNumber = queryCount.incrementAndGet();
-        emitDirectory.ifPresent(directory ->
-                emit(
-                        directory,
-                        queryNumber,
-                        name + " " + tactic.name().toLowerCase(Locale.ROOT),
-                        script.get(),
-                        answer));
-        return answer;
+    private boolean hasSmallModel(List<Premise> premises, Term goal) {
+        return modelFinder.isPresent()
+                && modelFinder.get().findsQuickly(Values.append(formulasOf(premises), goal));
     }
 
-    private static void emit(
-            Path directory, int queryNumber, String name, String script, Answer answer) {
-        var baseName =
-                String.format(Locale.ROOT, "%04d-%s", queryNumber, name.replaceAll("\\W+", "-"));
-        var header =
-                "; " + name + "\n; Z3 answered " + answer.name().toLowerCase(Locale.ROOT) + ".\n";
-        try {
-            Files.createDirectories(directory);
-            Files.writeString(
-                    directory.resolve(
-                            baseName.substring(0, Math.min(baseName.length(), MAX_FILE_NAME_LENGTH))
-                                    + ".smt2"),
-                    header + script + "(check-sat)\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    private Result query(String name, List<Premise> premises, Term goal, Tactic tactic) {
+        var assertions = tactic.assertions(formulasOf(premises), goal, universes);
+        if (assertions.isEmpty()) {
+            return new Result(Answer.UNKNOWN, List.of());
         }
+        Translation.checkDeadline();
+        // Z3 gets no names, because it would track named assertions, which changes its search.
+        var script = SmtLib.script(assertions.get(), tactic.triggers());
+        var answer = Z3.check(script, tactic.resourceLimit(), seed, shouldStop);
+        Translation.checkDeadline();
+        int number = queryCount.incrementAndGet();
+        if (queryFolder.isEmpty()) {
+            return new Result(answer, List.of());
+        }
+        var names = QueryFolder.assertionNames(Values.map(premises, Premise::name));
+        var namedScript = SmtLib.script(assertions.get(), names, tactic.triggers());
+        var title = name + " " + tactic.name().toLowerCase(Locale.ROOT);
+        return new Result(
+                answer, List.of(queryFolder.get().writeQuery(number, title, namedScript, answer)));
     }
 }

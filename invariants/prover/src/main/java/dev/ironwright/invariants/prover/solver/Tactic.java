@@ -3,7 +3,6 @@ package dev.ironwright.invariants.prover.solver;
 import dev.ironwright.invariants.prover.logic.AggregateAxioms;
 import dev.ironwright.invariants.prover.logic.AggregateAxioms.Selection;
 import dev.ironwright.invariants.prover.logic.Aggregates;
-import dev.ironwright.invariants.prover.logic.SmtLib;
 import dev.ironwright.invariants.prover.logic.SmtLib.Triggers;
 import dev.ironwright.invariants.prover.logic.Term;
 
@@ -36,8 +35,13 @@ enum Tactic {
         return resourceLimit;
     }
 
-    /// Returns the query, or empty if this tactic omits axioms that the query does not have.
-    Optional<String> script(
+    Triggers triggers() {
+        return triggers;
+    }
+
+    /// Returns the premises, the goal and the axioms, in that order, or empty if this tactic omits
+    /// axioms that the query does not have.
+    Optional<List<Term>> assertions(
             List<Term> premises, Term goal, List<AggregateAxioms.Universe> universes) {
         var aggregates = new Aggregates();
         var formulas = new ArrayList<Term>();
@@ -47,6 +51,6 @@ enum Tactic {
             return Optional.empty();
         }
         formulas.addAll(AggregateAxioms.of(aggregates, formulas, universes, axioms));
-        return Optional.of(SmtLib.script(formulas, triggers));
+        return Optional.of(formulas);
     }
 }

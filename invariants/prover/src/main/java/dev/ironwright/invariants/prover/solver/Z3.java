@@ -1,12 +1,29 @@
 package dev.ironwright.invariants.prover.solver;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.BoolSort;
 import com.microsoft.z3.Context;
+import com.microsoft.z3.Expr;
+import com.microsoft.z3.FuncDecl;
 import com.microsoft.z3.Global;
+import com.microsoft.z3.IntNum;
+import com.microsoft.z3.Model;
+import com.microsoft.z3.Solver;
+import com.microsoft.z3.Status;
 import com.microsoft.z3.Z3Exception;
 
+import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.logic.SmtLib;
+
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /// Runs Z3 on SMT-LIB text. The native library is loaded when this class is first used.
 final class Z3 {
@@ -27,6 +44,94 @@ final class Z3 {
     /// @param resourceLimit the limit on Z3's count of its own work
     /// @param shouldStop is polled on another thread, to interrupt the call
     static Answer check(String script, int resourceLimit, int seed, BooleanSupplier shouldStop) {
+        BiFunction<Context, Solver, Optional<Answer>> task =
+                (_, solver) ->
+                        Optional.of(
+                                switch (solver.check()) {
+                                    case UNSATISFIABLE -> Answer.UNSAT;
+                                    case SATISFIABLE -> Answer.SAT;
+                                    case UNKNOWN ->
+                                            workOf(solver) >= resourceLimit
+                                                    ? Answer.RESOURCE_LIMIT
+                                                    : Answer.UNKNOWN;
+                                });
+        return run(script, resourceLimit, seed, shouldStop, task).orElse(Answer.UNKNOWN);
+    }
+
+    private static double workOf(Solver solver) {
+        var entry = solver.getStatistics().get("rlimit count");
+        return entry == null ? 0 : Double.parseDouble(entry.getValueString());
+    }
+
+    /// Finds a model of a script without quantifiers.
+    ///
+    /// @param preferences boolean constants, each of which is made true if the earlier ones and the
+    ///     remaining work allow it
+    /// @param reader reads the model, which is valid only during that call
+    static <T> Optional<T> solve(
+            String script,
+            List<String> preferences,
+            int resourceLimit,
+            BooleanSupplier shouldStop,
+            Function<Interpretation.Functions, Optional<T>> reader) {
+        return run(
+                script,
+                resourceLimit,
+                0,
+                shouldStop,
+                (context, solver) -> {
+                    if (solver.check() != Status.SATISFIABLE) {
+                        return Optional.empty();
+                    }
+                    var model = solver.getModel();
+                    for (var name : preferences) {
+                        BoolExpr[] preference = {context.mkBoolConst(SmtLib.functionSymbol(name))};
+                        if (model.eval(preference[0], true).isTrue()) {
+                            solver.add(preference);
+                        } else if (workOf(solver) < 2.0 * resourceLimit
+                                && solver.check(preference) == Status.SATISFIABLE) {
+                            model = solver.getModel();
+                            solver.add(preference);
+                        }
+                    }
+                    return reader.apply(functionsOf(model, context));
+                });
+    }
+
+    private static Interpretation.Functions functionsOf(Model model, Context context) {
+        var declarations = new HashMap<String, FuncDecl<?>>();
+        for (var declaration : model.getConstDecls()) {
+            declarations.put(declaration.getName().toString(), declaration);
+        }
+        for (var declaration : model.getFuncDecls()) {
+            declarations.put(declaration.getName().toString(), declaration);
+        }
+        return (name, arguments) -> {
+            var declaration = declarations.get(SmtLib.functionSymbol(name));
+            if (declaration == null) {
+                return 0;
+            }
+            var operands = new Expr<?>[arguments.size()];
+            Arrays.setAll(
+                    operands,
+                    i ->
+                            declaration.getDomain()[i] instanceof BoolSort
+                                    ? context.mkBool(arguments.get(i) != 0)
+                                    : context.mkInt(arguments.get(i)));
+            var value = model.eval(declaration.apply(operands), true);
+            if (value instanceof IntNum number) {
+                return number.getBigInteger().longValueExact();
+            }
+            return value.isTrue() ? 1 : 0;
+        };
+    }
+
+    private static <T> Optional<T> run(
+            String script,
+            int resourceLimit,
+            int seed,
+            BooleanSupplier shouldStop,
+            BiFunction<Context, Solver, Optional<T>> task) {
         try (var context = new Context()) {
             var solver = context.mkSimpleSolver();
             var parameters = context.mkParams();
@@ -38,11 +143,7 @@ final class Z3 {
             solver.fromString(script);
             var interrupter = Thread.ofVirtual().start(() -> interruptWhen(shouldStop, context));
             try {
-                return switch (solver.check()) {
-                    case UNSATISFIABLE -> Answer.UNSAT;
-                    case SATISFIABLE -> Answer.SAT;
-                    case UNKNOWN -> Answer.UNKNOWN;
-                };
+                return task.apply(context, solver);
             } finally {
                 // The context must stay open for as long as the other thread may use it.
                 interrupter.interrupt();
@@ -50,7 +151,7 @@ final class Z3 {
             }
         } catch (Z3Exception e) {
             if (shouldStop.getAsBoolean()) {
-                return Answer.UNKNOWN;
+                return Optional.empty();
             }
             throw new IllegalStateException("Z3 rejected a query: " + e.getMessage(), e);
         }

@@ -22,6 +22,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Nulls;
+import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
@@ -95,11 +96,16 @@ final class Expressions {
     }
 
     Value evaluateNullable(ExpressionTree expression, Bindings bindings) {
-        return sources.locatedAt(
-                expression,
+        Supplier<Value> evaluation =
                 () ->
                         JavaTypes.convert(
-                                evaluateByKind(expression, bindings), sources.typeOf(expression)));
+                                evaluateByKind(expression, bindings), sources.typeOf(expression));
+        var value =
+                sources.locatedAt(
+                        expression, () -> Rejections.recover(evaluation, () -> Marker.UNDEFINED));
+        return value == Marker.UNDEFINED && Rejections.areCollected()
+                ? JavaTypes.placeholderOf(sources.typeOf(expression))
+                : value;
     }
 
     private Value evaluateByKind(ExpressionTree expression, Bindings bindings) {

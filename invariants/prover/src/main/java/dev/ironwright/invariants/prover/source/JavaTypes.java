@@ -1,7 +1,8 @@
 package dev.ironwright.invariants.prover.source;
-import dev.ironwright.invariants.prover.value.SymbolicCollection;
 
+import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.value.Choices;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.HostId;
@@ -12,6 +13,7 @@ import java.util.Set;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /// Classifies static types, and applies them to values.
@@ -54,9 +56,9 @@ final class JavaTypes {
             throw new UnsupportedConstructException("the type " + staticType, "Use int or long.");
         }
         if (typeName.equals("java.util.Set") || typeName.equals("java.util.List")) {
-requireCollectionKind(value, typeName.equals("java.util.Set"));
-}
-if (!isInteger(staticType)
+            requireCollectionKind(value, typeName.equals("java.util.Set"));
+        }
+        if (!isInteger(staticType)
                 || !(value instanceof Value.Scalar || value instanceof Value.Choice)) {
             return value;
         }
@@ -78,15 +80,24 @@ if (!isInteger(staticType)
     }
 
     /// Library methods act on a collection according to its kind, so it must match the static type.
-private static void requireCollectionKind(Value value, boolean isSet) {
-if (value instanceof Value.Choice(var _, var ifTrue, var ifFalse)) {
-requireCollectionKind(ifTrue, isSet);
-requireCollectionKind(ifFalse, isSet);
-} else if (value instanceof SymbolicCollection collection && collection.isSet() != isSet) {
-throw new UnsupportedConstructException("a value that may be a set or a list");
-}}
+    private static void requireCollectionKind(Value value, boolean isSet) {
+        if (value instanceof Value.Choice(var _, var ifTrue, var ifFalse)) {
+            requireCollectionKind(ifTrue, isSet);
+            requireCollectionKind(ifFalse, isSet);
+        } else if (value instanceof SymbolicCollection collection && collection.isSet() != isSet) {
+            throw new UnsupportedConstructException("a value that may be a set or a list");
+        }
+    }
 
-static boolean isInteger(TypeMirror type) {
+    /// Returns a substitute for a rejected expression, with which no later branch is skipped.
+    static Value placeholderOf(TypeMirror type) {
+        boolean isBoolean = type.getKind() == TypeKind.BOOLEAN;
+        return isBoolean || isInteger(type)
+                ? convert(Value.of(Term.freshVariable(isBoolean)), type)
+                : Value.Marker.UNDEFINED;
+    }
+
+    static boolean isInteger(TypeMirror type) {
         return switch (nameOf(type)) {
             case "int", "long", "java.lang.Integer", "java.lang.Long" -> true;
             default -> false;

@@ -1,10 +1,10 @@
 package dev.ironwright.invariants.prover.source;
-import com.sun.source.tree.CompilationUnitTree;
 
 import com.google.common.collect.Iterables;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.BreakTree;
 import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
@@ -17,6 +17,7 @@ import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
 
 import dev.ironwright.invariants.prover.library.Library;
+import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.loader.ResolvedSources;
@@ -302,10 +303,14 @@ public final class SourceIndex {
 
     /// Runs an evaluation, and reports unsupported constructs without a location at this tree.
     <T> T locatedAt(Tree tree, Supplier<T> evaluation) {
+        var rejections = Rejections.collected();
+        int earlierCount = rejections.size();
         try {
             return evaluation.get();
         } catch (UnsupportedConstructException e) {
             throw locate(e, tree);
+        } finally {
+            rejections.subList(earlierCount, rejections.size()).forEach(it -> locate(it, tree));
         }
     }
 
@@ -317,6 +322,9 @@ public final class SourceIndex {
     }
 
     UnsupportedConstructException locate(UnsupportedConstructException exception, Tree tree) {
+        if (exception.line() > 0) {
+            return exception;
+        }
         var unit = pathOf(tree).getCompilationUnit();
         // A chain of calls starts on its first line, but the method's name may be further down.
         long position =
@@ -325,15 +333,17 @@ public final class SourceIndex {
                         : startOf(tree);
         return position < 0
                 ? exception
-                : exception.locatedAt(fileNameOf(unit),
-                        (int) unit.getLineMap().getLineNumber(position));
+                : exception.locatedAt(
+                        fileNameOf(unit), (int) unit.getLineMap().getLineNumber(position));
     }
 
-/// Returns a text such as `Ring.java:12`.
-String locationOf(Tree tree) {
-var unit = pathOf(tree).getCompilationUnit();
-return fileNameOf(unit) + ":" + unit.getLineMap().getLineNumber(startOf(tree));
-}
+    /// Returns a text such as `Ring.java:12`.
+    String locationOf(Tree tree) {
+        var unit = pathOf(tree).getCompilationUnit();
+        return fileNameOf(unit) + ":" + unit.getLineMap().getLineNumber(startOf(tree));
+    }
 
-private static String fileNameOf(CompilationUnitTree unit) { return new SourceFile(unit.getSourceFile().getName(), "").simpleName(); }
+    private static String fileNameOf(CompilationUnitTree unit) {
+        return new SourceFile(unit.getSourceFile().getName(), "").simpleName();
+    }
 }

@@ -26,6 +26,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Nulls;
+import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Marker;
@@ -67,7 +68,20 @@ final class Statements {
         return statement == null
                 ? continuation.apply(bindings)
                 : sources.locatedAt(
-                        statement, () -> executeByKind(statement, bindings, continuation));
+                        statement, () -> executeOrSkip(statement, bindings, continuation));
+    }
+
+    /// A statement whose rejection is only recorded is skipped. Branches are not, because they would
+    /// intercept the rejection of the loop around them.
+    private Value executeOrSkip(
+            StatementTree statement, Bindings bindings, Function<Bindings, Value> continuation) {
+        return switch (statement.getKind()) {
+            case FOR_LOOP, ENHANCED_FOR_LOOP, WHILE_LOOP, DO_WHILE_LOOP, LABELED_STATEMENT, TRY ->
+                    Rejections.recover(
+                            () -> executeByKind(statement, bindings, continuation),
+                            () -> continuation.apply(bindings));
+            default -> executeByKind(statement, bindings, continuation);
+        };
     }
 
     private Value executeByKind(
@@ -171,7 +185,9 @@ final class Statements {
         return expression instanceof MethodInvocationTree call
                         && new LocalVariables(sources).isForEachCall(call)
                 ? loops.execute(loopHeaders.of(call, bindings), bindings, continuation)
-                : continuation.apply(applyEffect(expression, bindings));
+                : continuation.apply(
+                        Rejections.recover(
+                                () -> applyEffect(expression, bindings), () -> bindings));
     }
 
     /// Only a local variable may hold null. It may also take the old value of a changed key.

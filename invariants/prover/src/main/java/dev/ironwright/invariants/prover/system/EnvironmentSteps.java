@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.prover.system;
 
+import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Failures;
@@ -24,11 +25,26 @@ public final class EnvironmentSteps {
     public static final String PACKET_LOSS = "(packet loss)";
     public static final String PACKET_DUPLICATION = "(packet duplication)";
 
+    /// The name of the step that changes nothing, which a claim about steps must allow.
+    public static final String STUTTERING = "(stuttering)";
+
     private EnvironmentSteps() {}
 
     /// Returns the name of the step in which a host of the named role crashes.
     public static String crashStepName(String roleName) {
         return "(" + roleName + " crash)";
+    }
+
+    /// Returns the name that a proof has for a step of the explorer.
+    public static String stepNameOf(Step step) {
+        return switch (step) {
+            case Step.Taken taken -> taken.action().getClass().getSimpleName();
+            case Step.Shared shared -> shared.action().getClass().getSimpleName();
+            case Step.Drop _ -> PACKET_LOSS;
+            case Step.Duplicate _ -> PACKET_DUPLICATION;
+            case Step.Crash(var host) -> crashStepName(host.role());
+            case Step.Environmental _ -> STUTTERING;
+        };
     }
 
     /// Returns a sentence for each kind of fault that the setup allows for some bounds.

@@ -1,6 +1,4 @@
 package dev.ironwright.invariants.prover.system;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
@@ -18,7 +16,9 @@ import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +35,7 @@ public final class SymbolicBounds {
     private final Map<String, String> fixedSettings;
     private final List<Term> rangeConditions = new ArrayList<>();
     private final Map<String, Value> unknownsByName = new LinkedHashMap<>();
-private final Set<String> boundNames = new HashSet<>();
+    private final Set<String> boundNames = new HashSet<>();
     private final List<String> descriptions = new ArrayList<>();
     private final Failures.Attempt<Value> construction;
 
@@ -69,13 +69,15 @@ private final Set<String> boundNames = new HashSet<>();
     }
 
     /// Returns the conditions under which neither the constructor nor the setup throws.
-List<String> describeChecks(Term setupFailure) {
-var isAccepted = Terms.not(Terms.or(construction.failure(), setupFailure));
-return new BoundsConditions(type).describe(isAccepted, Failures.boundsChecks());
-}
+    List<String> describeChecks(Term setupFailure) {
+        var isAccepted = Terms.not(Terms.or(construction.failure(), setupFailure));
+        return new BoundsConditions(type).describe(isAccepted, Failures.boundsChecks());
+    }
 
-/// Returns the constructor's arguments for the bounds that are not fixed, by name.
-public Map<String, Value> unknowns() { return Collections.unmodifiableMap(unknownsByName); }
+    /// Returns the constructor's arguments for the bounds that are not fixed, by name.
+    public Map<String, Value> unknowns() {
+        return Collections.unmodifiableMap(unknownsByName);
+    }
 
     /// Returns the range of each bound, such as `hosts >= 1`.
     public List<String> descriptions() {
@@ -84,14 +86,19 @@ public Map<String, Value> unknowns() { return Collections.unmodifiableMap(unknow
 
     private Value construct(Class<?> recordClass) {
         var components = Records.components(recordClass);
-var arguments = Values.map(components, it -> it.getType().isRecord() ? construct(it.getType()) : readBound(it));
-var result = evaluator.construct(recordClass, arguments);
-for (int i = 0; i < components.size(); i++) {
-if (arguments.get(i) instanceof Value.Scalar argument && !argument.equals(result.field(i))) {
-descriptions.add(components.get(i).getName() + " as its constructor changes it");
-}}
-return result;
-}
+        var arguments =
+                Values.map(
+                        components,
+                        it -> it.getType().isRecord() ? construct(it.getType()) : readBound(it));
+        var result = evaluator.construct(recordClass, arguments);
+        for (int i = 0; i < components.size(); i++) {
+            if (arguments.get(i) instanceof Value.Scalar argument
+                    && !argument.equals(result.field(i))) {
+                descriptions.add(components.get(i).getName() + " as its constructor changes it");
+            }
+        }
+        return result;
+    }
 
     private Value readBound(RecordComponent component) {
         var name = component.getName();
@@ -113,7 +120,7 @@ return result;
                 new UnknownValues("", Map.of(), _ -> {})
                         .read(component.getGenericType(), StatePaths.ofBound(name), List.of());
         unknownsByName.put(name, value);
-var elements = bound.list() ? value.elements() : SymbolicCollection.of(value);
+        var elements = bound.list() ? value.elements() : SymbolicCollection.of(value);
         if (bound.element().isEnum()) {
             rangeConditions.add(
                     elements.allMatch(SymbolicCollection.constantsOf(bound.element())::contains));

@@ -19,7 +19,11 @@ import java.util.Optional;
 /// @param assumptions the conditions that the ranges, the constructor of the bounds and the setup
 ///     impose; the model cannot be instantiated with other values
 /// @param boundsChecks the texts of the conditions that the constructor and the setup impose
-public record SymbolicModel(TransitionSystem system, SymbolicBounds bounds, List<Term> assumptions, List<String> boundsChecks) {
+public record SymbolicModel(
+        TransitionSystem system,
+        SymbolicBounds bounds,
+        List<Term> assumptions,
+        List<String> boundsChecks) {
 
     /// Translates a model's setup and actions.
     ///
@@ -52,7 +56,10 @@ public record SymbolicModel(TransitionSystem system, SymbolicBounds bounds, List
                                     new TransitionSystem(evaluator, model, bounds.value(), layout);
                             var symbolicModel =
                                     new SymbolicModel(
-                                            system, bounds, List.copyOf(assumptions), bounds.describeChecks(setup.failure()));
+                                            system,
+                                            bounds,
+                                            List.copyOf(assumptions),
+                                            bounds.describeChecks(setup.failure()));
                             Failures.ignored(() -> {
                                 system.findMessageClasses();
                                 return system.anyInitialState(state ->

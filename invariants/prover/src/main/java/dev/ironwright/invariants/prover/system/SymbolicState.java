@@ -42,9 +42,18 @@ public record SymbolicState(
     }
 
     /// Returns the `At` of each host in a role.
-    SymbolicCollection hostsOf(Role role) {
+    public SymbolicCollection hostsOf(Role role) {
         return role.hosts()
                 .map(id -> Value.composite(At.class, id, hostStates.apply(role, Role.indexOf(id))));
+    }
+
+    public SymbolicCollection packetsOf(Class<?> messageClass) {
+        return network.packetsOf(messageClass);
+    }
+
+    /// Returns the number of copies of a packet that is in the network.
+    public Term copiesOf(Value packet) {
+        return network.consumes() ? network.copies().apply(packet) : Terms.ONE;
     }
 
     SymbolicState withHostState(Role changedRole, Term changedIndex, Value newState) {

@@ -8,6 +8,7 @@ import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
+import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
@@ -105,7 +106,7 @@ public final class TransitionSystem {
         return layout;
     }
 
-    List<Class<?>> messageClasses() {
+    public List<Class<?>> messageClasses() {
         return messageClasses.list();
     }
 
@@ -166,21 +167,7 @@ public final class TransitionSystem {
     }
 
     Value initialHostState(Role role, Term index) {
-        var outcome = role.initializer().call(contextOf(role, role.host(index)));
-        requireOneSilentMove(outcome);
-        return outcome.field(0);
-    }
-
-    private static void requireOneSilentMove(Value outcome) {
-        if (outcome instanceof Value.Choice choice) {
-            requireOneSilentMove(choice.ifTrue());
-            requireOneSilentMove(choice.ifFalse());
-        } else if (!(outcome instanceof Value.Composite)
-                || !outcome.field(1).elements().isEmpty().isTrue()) {
-            throw new UnsupportedConstructException(
-                    "a host initializer that chooses or sends",
-                    "Start in one state, and choose or send in an action.");
-        }
+        return role.initialState(contextOf(role, role.host(index)));
     }
 
     private Value contextOf(Role role, Value hostId) {
@@ -211,6 +198,12 @@ public final class TransitionSystem {
 
     /// Returns the condition that the named step leads to a state that satisfies a condition.
     public Term anySuccessor(
+            SymbolicState state, String stepName, Function<SymbolicState, Term> condition) {
+        return Rejections.recover(
+                () -> translateStep(state, stepName, condition), () -> Terms.FALSE);
+    }
+
+    private Term translateStep(
             SymbolicState state, String stepName, Function<SymbolicState, Term> condition) {
         var environmentStep = EnvironmentSteps.of(this).get(stepName);
         if (environmentStep != null) {
@@ -400,18 +393,22 @@ public final class TransitionSystem {
                                                         state.ghost(), Ghost.class, "after", step),
                                         state::ghost))
                         .orElse(Marker.UNDEFINED);
-ghostClass().ifPresent(type -> requireClass(nextGhost, type));
-return state.withGhost(nextGhost)
+        ghostClass().ifPresent(type -> requireClass(nextGhost, type));
+        return state.withGhost(nextGhost)
                 .withNetwork(state.network().after(receivedPacket, sentPackets));
     }
 
     /// An arbitrary state has ghost variables of the initial class, so every step must keep it.
-private static void requireClass(Value ghost, Class<?> initialClass) {
-if (ghost != Marker.UNDEFINED && !ModellingMethods.isInstance(ghost, initialClass).isTrue()) {
-throw new UnsupportedConstructException("ghost variables that change their class", "Make the ghost one record, with a component of the sealed type.");
-}}
+    private static void requireClass(Value ghost, Class<?> initialClass) {
+        if (ghost != Marker.UNDEFINED
+                && !ModellingMethods.isInstance(ghost, initialClass).isTrue()) {
+            throw new UnsupportedConstructException(
+                    "ghost variables that change their class",
+                    "Make the ghost one record, with a component of the sealed type.");
+        }
+    }
 
-/// Returns the condition that two states are equal, except for the order of packets.
+    /// Returns the condition that two states are equal, except for the order of packets.
     public Term areEqual(SymbolicState first, SymbolicState second) {
         var conditions = new ArrayList<Term>();
         layout.roles()

@@ -1,18 +1,17 @@
 package dev.ironwright.invariants.prover.validation;
-import java.util.stream.LongStream;
-import java.util.stream.IntStream;
+
 import com.google.common.collect.Maps;
-import java.util.Comparator;
-import dev.ironwright.protocols.model.MistakeException;
 
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +21,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Instantiates a model at several sizes. The maximum of a `@Range` is exceeded unless the proof
@@ -33,20 +34,23 @@ public final class ModelSizes {
     private static final int MAX_LARGE_INSTANCES = 4;
     private static final int MAX_ACTION_INSTANCES = 5000;
 
-/// The greatest size that a bound is given to suit a change in another.
-private static final int MAX_ADJUSTED_SIZE = 25;
+    /// The greatest size that a bound is given to suit a change in another.
+    private static final int MAX_ADJUSTED_SIZE = 25;
 
     /// An instance, with the arguments of the constructor of its bounds.
     public record SizedInstance(Instance instance, Map<String, Object> boundValues) {
 
-        Map<String, String> settings() { return Maps.transformValues(boundValues, BoundsType::setting); }
+        Map<String, String> settings() {
+            return Maps.transformValues(boundValues, BoundsType::setting);
+        }
 
-/// Returns the number of ways to choose a host and an action, which is at least 1.
-public long branching() {
-return (long) Math.max(1, instance.actions().size()) * Math.max(1, instance.hosts().size());
-}
+        /// Returns the number of ways to choose a host and an action, which is at least 1.
+        public long branching() {
+            return (long) Math.max(1, instance.actions().size())
+                    * Math.max(1, instance.hosts().size());
+        }
 
-/// Returns the bounds in command-line syntax, such as `hosts=3 fair=false`.
+        /// Returns the bounds in command-line syntax, such as `hosts=3 fair=false`.
         public String description() {
             return boundValues.entrySet().stream()
                     .map(bound -> bound.getKey() + "=" + BoundsType.setting(bound.getValue()))
@@ -118,14 +122,16 @@ return (long) Math.max(1, instance.actions().size()) * Math.max(1, instance.host
     }
 
     /// Returns the instance with the default bounds, apart from those that are set.
-public SizedInstance base() { return base; }
+    public SizedInstance base() {
+        return base;
+    }
 
-/// Returns true if some bound is larger than in the base instance.
-public boolean exceedsBase(SizedInstance sized) {
-return resizableNames().stream().anyMatch(name -> sizeOf(sized, name) > sizeOf(name));
-}
+    /// Returns true if some bound is larger than in the base instance.
+    public boolean exceedsBase(SizedInstance sized) {
+        return resizableNames().stream().anyMatch(name -> sizeOf(sized, name) > sizeOf(name));
+    }
 
-/// Returns the base instance, one that is larger by one in every bound, and one for each other
+    /// Returns the base instance, one that is larger by one in every bound, and one for each other
     /// value of a boolean or an enum.
     public List<SizedInstance> small() {
         var grownSettings = new HashMap<String, String>();
@@ -138,30 +144,41 @@ return resizableNames().stream().anyMatch(name -> sizeOf(sized, name) > sizeOf(n
     }
 
     /// Returns instances in each of which one bound is as small as possible, and one in which all
-/// are. A bound without a minimum is not made negative.
-public List<SizedInstance> minimal() {
-var instances = new ArrayList<SizedInstance>();
-var least = base;
-for (var name : resizableNames()) {
-instances.add(minimized(base, name));
-least = minimized(least, name);
-}
-// A later bound may have kept an earlier one from shrinking.
-for (var name : resizableNames()) { least = minimized(least, name); }
-instances.add(least);
-return distinct(instances.stream().filter(it -> !it.boundValues.equals(base.boundValues)));
-}
+    /// are. A bound without a minimum is not made negative.
+    public List<SizedInstance> minimal() {
+        var instances = new ArrayList<SizedInstance>();
+        var least = base;
+        for (var name : resizableNames()) {
+            instances.add(minimized(base, name));
+            least = minimized(least, name);
+        }
+        // A later bound may have kept an earlier one from shrinking.
+        for (var name : resizableNames()) {
+            least = minimized(least, name);
+        }
+        instances.add(least);
+        return distinct(instances.stream().filter(it -> !it.boundValues.equals(base.boundValues)));
+    }
 
-private SizedInstance minimized(SizedInstance start, String boundName) {
-long minimum = model.bounds().bounds().stream()
-.filter(it -> it.name().equals(boundName) && !it.list() && it.min() > Integer.MIN_VALUE)
-.mapToLong(BoundsType.Bound::min).findFirst().orElse(0);
-return LongStream.range(minimum, sizeOf(boundName)).limit(MAX_ADJUSTED_SIZE)
-.mapToObj(size -> merged(start.settings(), resized(boundName, size)))
-.flatMap(settings -> at(settings).stream()).findFirst().orElse(start);
-}
+    private SizedInstance minimized(SizedInstance start, String boundName) {
+        long minimum =
+                model.bounds().bounds().stream()
+                        .filter(it ->
+                                it.name().equals(boundName)
+                                        && !it.list()
+                                        && it.min() > Integer.MIN_VALUE)
+                        .mapToLong(BoundsType.Bound::min)
+                        .findFirst()
+                        .orElse(0);
+        return LongStream.range(minimum, sizeOf(boundName))
+                .limit(MAX_ADJUSTED_SIZE)
+                .mapToObj(size -> merged(start.settings(), resized(boundName, size)))
+                .flatMap(settings -> at(settings).stream())
+                .findFirst()
+                .orElse(start);
+    }
 
-/// Returns instances in each of which one bound is large.
+    /// Returns instances in each of which one bound is large.
     public List<SizedInstance> large() {
         return resizableNames().stream()
                 .flatMap(name ->
@@ -185,7 +202,7 @@ return LongStream.range(minimum, sizeOf(boundName)).limit(MAX_ADJUSTED_SIZE)
                 .toList();
     }
 
-    private static boolean hasFewActions(SizedInstance sized) {
+    static boolean hasFewActions(SizedInstance sized) {
         return sized.branching() <= MAX_ACTION_INSTANCES;
     }
 
@@ -205,7 +222,8 @@ return LongStream.range(minimum, sizeOf(boundName)).limit(MAX_ADJUSTED_SIZE)
                         .flatMap(this::tryInstantiate));
     }
 
-    private static List<SizedInstance> distinct(Stream<SizedInstance> instances) {
+    /// Keeps the first instance for each value of the bounds.
+    public static List<SizedInstance> distinct(Stream<SizedInstance> instances) {
         var instancesByBounds = new LinkedHashMap<Map<String, Object>, SizedInstance>();
         instances.forEachOrdered(sized -> instancesByBounds.putIfAbsent(sized.boundValues, sized));
         return List.copyOf(instancesByBounds.values());
@@ -248,12 +266,14 @@ return LongStream.range(minimum, sizeOf(boundName)).limit(MAX_ADJUSTED_SIZE)
         return Objects.requireNonNull(base.boundValues.get(boundName));
     }
 
-    private long sizeOf(String boundName) { return sizeOf(base, boundName); }
+    private long sizeOf(String boundName) {
+        return sizeOf(base, boundName);
+    }
 
-private static long sizeOf(SizedInstance sized, String boundName) {
-var value = Objects.requireNonNull(sized.boundValues.get(boundName));
-return value instanceof List<?> list ? list.size() : ((Number) value).longValue();
-}
+    private static long sizeOf(SizedInstance sized, String boundName) {
+        var value = Objects.requireNonNull(sized.boundValues.get(boundName));
+        return value instanceof List<?> list ? list.size() : ((Number) value).longValue();
+    }
 
     /// Returns the setting of a number to `size`, or of a list to that many shuffled numbers.
     private Map<String, String> resized(String boundName, long size) {
@@ -274,60 +294,90 @@ return value instanceof List<?> list ? list.size() : ((Number) value).longValue(
     }
 
     /// Applies changes to the base instance. If the constructor of the bounds rejects them, as one
-/// that requires `nodes > 3 * faulty` may, up to two other bounds change with them.
-private Stream<SizedInstance> tryInstantiate(Map<String, String> changes) {
-if (changes.isEmpty()) { return Stream.of(base); }
-var otherNames = Values.filter(resizableNames(), name -> !changes.containsKey(name));
-var settings = merged(base.settings(), changes);
-if (!areInRange(settings)) { return Stream.empty(); }
-return IntStream.rangeClosed(0, 2)
-.mapToObj(count -> adjusted(settings, otherNames, count))
-.flatMap(Optional::stream).findFirst().flatMap(this::at).stream();
-}
+    /// that requires `nodes > 3 * faulty` may, up to two other bounds change with them.
+    private Stream<SizedInstance> tryInstantiate(Map<String, String> changes) {
+        if (changes.isEmpty()) {
+            return Stream.of(base);
+        }
+        var otherNames = Values.filter(resizableNames(), name -> !changes.containsKey(name));
+        var settings = merged(base.settings(), changes);
+        if (!areInRange(settings)) {
+            return Stream.empty();
+        }
+        return IntStream.rangeClosed(0, 2)
+                .mapToObj(count -> adjusted(settings, otherNames, count))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .flatMap(this::at)
+                .stream();
+    }
 
-/// Returns settings that the constructor accepts, in which `count` of the bounds are resized.
-private Optional<Map<String, String>> adjusted(Map<String, String> settings, List<String> names, int count) {
-if (count == 0) {
-return Optional.of(settings).filter(it -> succeeds(() -> model.bounds().read(it)));
-}
-for (int i = 0; i < names.size(); i++) {
-var laterNames = names.subList(i + 1, names.size());
-for (long size : sizesNear(sizeOf(names.get(i)))) {
-var result = adjusted(merged(settings, resized(names.get(i), size)), laterNames, count - 1);
-if (result.isPresent()) { return result; }
-}}
-return Optional.empty();
-}
+    /// Returns settings that the constructor accepts, in which `count` of the bounds are resized.
+    private Optional<Map<String, String>> adjusted(
+            Map<String, String> settings, List<String> names, int count) {
+        if (count == 0) {
+            return Optional.of(settings).filter(it -> succeeds(() -> model.bounds().read(it)));
+        }
+        for (int i = 0; i < names.size(); i++) {
+            var laterNames = names.subList(i + 1, names.size());
+            for (long size : sizesNear(sizeOf(names.get(i)))) {
+                var result =
+                        adjusted(
+                                merged(settings, resized(names.get(i), size)),
+                                laterNames,
+                                count - 1);
+                if (result.isPresent()) {
+                    return result;
+                }
+            }
+        }
+        return Optional.empty();
+    }
 
-private static List<Long> sizesNear(long size) {
-return LongStream.rangeClosed(0, MAX_ADJUSTED_SIZE).boxed().sorted(Comparator.comparingLong(it -> Math.abs(it - size))).toList();
-}
+    private static List<Long> sizesNear(long size) {
+        return LongStream.rangeClosed(0, MAX_ADJUSTED_SIZE)
+                .boxed()
+                .sorted(Comparator.comparingLong(it -> Math.abs(it - size)))
+                .toList();
+    }
 
-private boolean areInRange(Map<String, String> settings) { return succeeds(() -> parse(settings)); }
+    private boolean areInRange(Map<String, String> settings) {
+        return succeeds(() -> parse(settings));
+    }
 
-private static boolean succeeds(Runnable validation) {
-try { validation.run(); return true; } catch (IllegalArgumentException | MistakeException _) { return false; }
-}
+    private static boolean succeeds(Runnable validation) {
+        try {
+            validation.run();
+            return true;
+        } catch (IllegalArgumentException | MistakeException _) {
+            return false;
+        }
+    }
 
-private static Map<String, String> merged(Map<String, String> settings, Map<String, String> changes) {
-var result = new HashMap<>(settings);
-result.putAll(changes);
-return result;
-}
+    private static Map<String, String> merged(
+            Map<String, String> settings, Map<String, String> changes) {
+        var result = new HashMap<>(settings);
+        result.putAll(changes);
+        return result;
+    }
 
-/// Returns the instance with exactly these settings, unless it is invalid or empty.
-Optional<SizedInstance> at(Map<String, String> settings) {
-try {
-return Optional.of(instantiate(settings)).filter(sized -> !sized.instance.hosts().isEmpty() || !sized.instance.setup().shared().isEmpty());
-} catch (RuntimeException _) {
-return Optional.empty(); // The model's own code rejects these bounds.
-}}
+    /// Returns the instance with exactly these settings, unless it is invalid or empty.
+    Optional<SizedInstance> at(Map<String, String> settings) {
+        try {
+            return Optional.of(instantiate(settings))
+                    .filter(sized ->
+                            !sized.instance.hosts().isEmpty()
+                                    || !sized.instance.setup().shared().isEmpty());
+        } catch (RuntimeException _) {
+            return Optional.empty(); // The model's own code rejects these bounds.
+        }
+    }
 
     private SizedInstance instantiate(Map<String, String> settings) {
         return new SizedInstance(model.within(settings, networkOverride), parse(settings));
-}
+    }
 
-private Map<String, Object> parse(Map<String, String> settings) {
+    private Map<String, Object> parse(Map<String, String> settings) {
         var boundValues = new LinkedHashMap<String, Object>();
         model.bounds()
                 .bounds()

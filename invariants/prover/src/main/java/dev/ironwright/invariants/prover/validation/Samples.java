@@ -1,10 +1,10 @@
 package dev.ironwright.invariants.prover.validation;
-import dev.ironwright.invariants.prover.system.GuessedInvariant;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.prover.library.Library;
 import dev.ironwright.invariants.prover.logic.Aggregates;
 import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.Property;
 import dev.ironwright.invariants.prover.system.TransitionSystem;
 import dev.ironwright.invariants.prover.value.Translation;
@@ -34,15 +34,16 @@ public final class Samples {
 
     private final List<Interpretation> minimalStates = new ArrayList<>();
 
-/// Takes random walks at each size.
+    /// Takes random walks at each size.
     public Samples(TransitionSystem system, ModelSizes sizes) {
         this.system = system;
         sizes.small().forEach(size -> sample(size, false, reachedStates));
-sizes.minimal().forEach(size -> sample(size, false, minimalStates));
+        sizes.minimal().forEach(size -> sample(size, false, minimalStates));
         sizes.large().forEach(size -> sample(size, true, reachedStates));
     }
 
-    private void sample(ModelSizes.SizedInstance size, boolean isLarge, List<Interpretation> states) {
+    private void sample(
+            ModelSizes.SizedInstance size, boolean isLarge, List<Interpretation> states) {
         StateSampler sampler;
         try {
             sampler =
@@ -61,8 +62,7 @@ sizes.minimal().forEach(size -> sample(size, false, minimalStates));
         sampler.reachedStates().stream()
                 .distinct()
                 .forEach(state ->
-                        states.add(
-                                interpret(sampledSize, new Aggregates(), Map.of("", state))));
+                        states.add(interpret(sampledSize, new Aggregates(), Map.of("", state))));
     }
 
     List<SampledSize> sampledSizes() {
@@ -76,14 +76,16 @@ sizes.minimal().forEach(size -> sample(size, false, minimalStates));
 
     /// Returns false if a reached state violates a state invariant, which then cannot be proved.
     /// The minimal bounds are left to the solver, whose failure names the step.
-public boolean satisfy(Property invariant) { return allSatisfy(reachedStates, invariant); }
+    public boolean satisfy(Property invariant) {
+        return allSatisfy(reachedStates, invariant);
+    }
 
-/// Returns true if a guess holds in all reached states, so that validation can rely on it.
-public boolean support(GuessedInvariant guess) {
-return allSatisfy(Values.concat(minimalStates, reachedStates), guess);
-}
+    /// Returns true if a guess holds in all reached states, so that validation can rely on it.
+    public boolean support(GuessedInvariant guess) {
+        return allSatisfy(Values.concat(minimalStates, reachedStates), guess);
+    }
 
-private boolean allSatisfy(List<Interpretation> states, Property invariant) {
+    private boolean allSatisfy(List<Interpretation> states, Property invariant) {
         var formula = invariant.holdsIn(system.arbitraryState("", Map.of()));
         return states.stream()
                 .allMatch(state -> {

@@ -16,6 +16,7 @@ import dev.ironwright.protocols.AssumedBound;
 import dev.ironwright.protocols.Assumption;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Capacity;
+import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Setup;
@@ -52,15 +53,7 @@ final class StateSampler {
     record Transition(Step step, Supplier<GlobalState> successor) {
 
         String stepName() {
-            return switch (step) {
-                case Step.Taken taken -> taken.action().getClass().getSimpleName();
-                case Step.Shared shared -> shared.action().getClass().getSimpleName();
-                case Step.Drop _ -> EnvironmentSteps.PACKET_LOSS;
-                case Step.Duplicate _ -> EnvironmentSteps.PACKET_DUPLICATION;
-                case Step.Crash(var host) -> EnvironmentSteps.crashStepName(host.role());
-                case Step.Environmental _ ->
-                        throw new IllegalStateException("the translation lacks the step " + step);
-            };
+            return EnvironmentSteps.stepNameOf(step);
         }
     }
 
@@ -140,6 +133,21 @@ final class StateSampler {
                 state.shared(),
                 state.ghost(),
                 initialStates.getFirst().environment());
+    }
+
+    /// Completes a state with the parts that the translation omits, and sorts its packets.
+    ///
+    /// @throws IllegalArgumentException if the state does not belong to the instance
+    GlobalState normalize(GlobalState state) {
+        var initial = initialStates.getFirst();
+        var completed =
+                new GlobalState(
+                        state.hosts(),
+                        state.network(),
+                        state.shared().or(initial::shared),
+                        state.ghost(),
+                        initial.environment());
+        return codec.decode(codec.encode(completed));
     }
 
     private Instance withClaims(List<ClaimType> claims) {
@@ -229,23 +237,8 @@ final class StateSampler {
 
     private Optional<List<Transition>> transitionsFrom(
             int[] stateVector, boolean includesSelfLoops) {
-        var transitions = new ArrayList<Transition>();
         try {
-            int rowCount = tables.rowsOf(stateVector, rows);
-            for (var row : Arrays.copyOf(rows, rowCount)) {
-                for (int i = 0; i < row.size(); i++) {
-                    var arrival = new Arrival(tables.width());
-                    tables.apply(stateVector, row, i, arrival);
-                    if (includesSelfLoops || !Arrays.equals(arrival.state(), stateVector)) {
-                        transitions.add(
-                                new Transition(
-                                        row.event(i).step(),
-                                        Suppliers.memoize(() ->
-                                                withInitialEnvironment(
-                                                        codec.decode(arrival.state())))));
-                    }
-                }
-            }
+            return Optional.of(transitionsOrThrow(stateVector, includesSelfLoops));
         } catch (MistakeException e) {
             rejectOverflow(e);
             boolean isCrashWithoutOutcome = e.mistake().what().startsWith("a crash has no outcome");
@@ -254,7 +247,31 @@ final class StateSampler {
             }
             return Optional.empty();
         }
-        return Optional.of(transitions);
+    }
+
+    /// Returns all transitions from a state.
+    ///
+    /// @throws MistakeException if a step fails
+    List<Transition> transitionsOrThrow(GlobalState state) {
+        return transitionsOrThrow(codec.encode(state), true);
+    }
+
+    private List<Transition> transitionsOrThrow(int[] stateVector, boolean includesSelfLoops) {
+        var transitions = new ArrayList<Transition>();
+        int rowCount = tables.rowsOf(stateVector, rows);
+        for (var row : Arrays.copyOf(rows, rowCount)) {
+            for (int i = 0; i < row.size(); i++) {
+                var arrival = new Arrival(tables.width());
+                tables.apply(stateVector, row, i, arrival);
+                if (includesSelfLoops || !Arrays.equals(arrival.state(), stateVector)) {
+                    var successor =
+                            Suppliers.memoize(
+                                    () -> withInitialEnvironment(codec.decode(arrival.state())));
+                    transitions.add(new Transition(row.event(i).step(), successor));
+                }
+            }
+        }
+        return transitions;
     }
 
     private static void rejectOverflow(MistakeException exception) {
@@ -266,17 +283,24 @@ final class StateSampler {
 
     /// Returns whether a claim holds at the end of a trace. A claim that throws does not hold.
     boolean satisfies(ClaimType claim, Trace trace) {
-        if (!instance.model().claims().contains(claim)) {
-            return true; // The bounds disable it.
-        }
-        var evaluator =
-                evaluatorsByClaim.computeIfAbsent(
-                        claim.name(), _ -> new StateClaims(withClaims(List.of(claim))));
         try {
-            return evaluator.violations(trace).isEmpty();
+            return violationOrThrow(claim, trace).isEmpty();
         } catch (MistakeException e) {
             rejectOverflow(e);
             return false;
         }
+    }
+
+    /// Returns an instance of a claim that is false at the end of a trace.
+    ///
+    /// @throws MistakeException if the claim fails
+    Optional<Claim> violationOrThrow(ClaimType claim, Trace trace) {
+        if (!instance.model().claims().contains(claim)) {
+            return Optional.empty(); // The bounds disable it.
+        }
+        var evaluator =
+                evaluatorsByClaim.computeIfAbsent(
+                        claim.name(), _ -> new StateClaims(withClaims(List.of(claim))));
+        return evaluator.violations(trace).stream().map(StateClaims.Violation::tuple).findFirst();
     }
 }

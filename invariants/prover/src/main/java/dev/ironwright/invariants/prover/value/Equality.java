@@ -91,6 +91,7 @@ public final class Equality {
     public static List<Term> tupleOf(Value value) {
         return switch (value) {
             case Scalar scalar -> List.of(scalar.term());
+            case Marker _ when Rejections.areCollected() -> List.of();
             case Composite(var type, var fields) when type.isRecord() ->
                     fields.stream().flatMap(field -> tupleOf(field).stream()).toList();
             case OptionalValue(var isPresent, var content) ->
@@ -117,6 +118,7 @@ public final class Equality {
     static List<Class<?>> shapeOf(Value value) {
         return switch (value) {
             case Scalar scalar -> List.of(scalar.type());
+            case Marker _ when Rejections.areCollected() -> List.of();
             case Composite(var type, var fields) ->
                     Stream.<Class<?>>concat(
                                     Stream.of(type),

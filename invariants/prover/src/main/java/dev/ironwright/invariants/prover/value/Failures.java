@@ -1,11 +1,11 @@
 package dev.ironwright.invariants.prover.value;
-import java.util.Set;
-import java.util.LinkedHashSet;
 
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -26,7 +26,7 @@ public final class Failures {
     public record Attempt<T>(T result, Term failure) {}
 
     private final Set<String> boundsChecks = new LinkedHashSet<>();
-private Term failure = Terms.FALSE;
+    private Term failure = Terms.FALSE;
     private Term pathCondition = Terms.TRUE;
     private Mode mode = Mode.POSSIBLE;
     private boolean isInSetup;
@@ -42,11 +42,16 @@ private Term failure = Terms.FALSE;
     }
 
     /// Returns the locations of the `throw` statements that reject some bounds.
-public static List<String> boundsChecks() { return List.copyOf(Translation.failures().boundsChecks); }
+    public static List<String> boundsChecks() {
+        return List.copyOf(Translation.failures().boundsChecks);
+    }
 
-/// Records that the `throw` statement at a location is executed.
-public static void failByThrowStatement(String location) { var failures = Translation.failures();
-if (failures.mode == Mode.CERTAIN) { failures.boundsChecks.add(location); }
+    /// Records that the `throw` statement at a location is executed.
+    public static void failByThrowStatement(String location) {
+        var failures = Translation.failures();
+        if (failures.mode == Mode.CERTAIN) {
+            failures.boundsChecks.add(location);
+        }
         if (failures.mode != Mode.NONE) {
             failures.add(Terms.TRUE);
         }

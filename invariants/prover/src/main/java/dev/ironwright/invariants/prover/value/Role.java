@@ -45,4 +45,25 @@ public record Role(Class<?> stateClass, Term size, Value initializer) {
         var nextIndex = Terms.plus(indexOf(hostId), Terms.ONE);
         return host(Terms.conditional(Terms.equal(nextIndex, size), Terms.ZERO, nextIndex));
     }
+
+    /// Returns the state in which a host starts, given its `Local`.
+    public Value initialState(Value context) {
+        var outcome = initializer.call(context);
+        return isOneSilentMove(outcome)
+                ? outcome.field(0)
+                : Rejections.rejectOnce(
+                        new UnsupportedConstructException(
+                                "a host initializer that chooses or sends",
+                                "Start in one state, and choose or send in an action."));
+    }
+
+    private static boolean isOneSilentMove(Value outcome) {
+        if (outcome instanceof Value.Choice choice) {
+            return isOneSilentMove(choice.ifTrue()) && isOneSilentMove(choice.ifFalse());
+        }
+        return outcome == Value.Marker.UNDEFINED
+                ? Rejections.areCollected()
+                : outcome instanceof Value.Composite
+                        && outcome.field(1).elements().isEmpty().isTrue();
+    }
 }

@@ -356,9 +356,11 @@ public final class SymbolicCollection implements Value {
     /// Adds an element to a set, or to the end of a list.
     public SymbolicCollection plus(Value element) {
         var appended = concat(of(element));
-if (!isSet) { return appended; }
-var distinct = concat(of(element).filter(it -> Terms.not(contains(it))));
-return new SymbolicCollection(true, appended.matchQuery, distinct.countQuery, null);
+        if (!isSet) {
+            return appended;
+        }
+        var distinct = concat(of(element).filter(it -> Terms.not(contains(it))));
+        return new SymbolicCollection(true, appended.matchQuery, distinct.countQuery, null);
     }
 
     /// Removes an element from a set.

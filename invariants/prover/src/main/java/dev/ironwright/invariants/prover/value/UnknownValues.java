@@ -155,14 +155,15 @@ public final class UnknownValues {
     }
 
     private static Value rejectCollection(String path, Type collectionType) {
-        throw new UnsupportedConstructException(
-                (SealedTypes.isSealedInterface(StatePaths.rawClassOf(collectionType))
-                                ? "a sealed type"
-                                : "a collection")
-                        + " inside a message, a set or a key: "
-                        + readable(path),
-                "Send one message for each element, and declare one record for each kind of"
-                        + " message.");
+        return Rejections.rejectOnce(
+                new UnsupportedConstructException(
+                        (SealedTypes.isSealedInterface(StatePaths.rawClassOf(collectionType))
+                                        ? "a sealed type"
+                                        : "a collection")
+                                + " inside a message, a set or a key: "
+                                + readable(path),
+                        "Send one message for each element, and declare one record for each kind of"
+                                + " message."));
     }
 
     /// Returns a path without the decoration that keeps function names apart.
@@ -268,11 +269,14 @@ public final class UnknownValues {
                 || isSealedField) {
             return collections.at(path, type);
         }
-        throw new UnsupportedConstructException(
-                "the type %s of %s"
-                        .formatted(StatePaths.rawClassOf(type).getSimpleName(), readable(path)),
-                "Use records without type parameters, enums, int, long, boolean, String, Optional,"
-                        + " Set, List and Map.");
+        return Rejections.rejectOnce(
+                new UnsupportedConstructException(
+                        "the type %s of %s"
+                                .formatted(
+                                        StatePaths.rawClassOf(type).getSimpleName(),
+                                        readable(path)),
+                        "Use records without type parameters, enums, int, long, boolean, String,"
+                                + " Optional, Set, List and Map."));
     }
 
     /// Returns a record in which each empty optional has the scalars of its declared type, so

@@ -77,4 +77,12 @@ class Z3Test {
             throw new IllegalStateException(e);
         }
     }
+
+    @Test
+    void resourceLimitIsDistinguishedFromOtherAnswers() {
+        Z3.load();
+        assertEquals(Answer.RESOURCE_LIMIT, Z3.check(pigeonholeScript(30), 50_000, 0, () -> false));
+        assertEquals(
+                Answer.SAT, Z3.check("(declare-const p Bool)(assert p)", 50_000, 0, () -> false));
+    }
 }

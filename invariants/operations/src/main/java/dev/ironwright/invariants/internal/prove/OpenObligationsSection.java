@@ -1,0 +1,155 @@
+package dev.ironwright.invariants.internal.prove;
+
+import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.invariants.induction.ObligationOutcome;
+import dev.ironwright.invariants.prover.OpenObligation;
+import dev.ironwright.invariants.prover.ProofFindings;
+import dev.ironwright.invariants.prover.solver.Answer;
+import dev.ironwright.invariants.prover.system.EnvironmentSteps;
+import dev.ironwright.invariants.prover.validation.SolverCounterexample;
+import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.document.DocumentBlock;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.protocols.loader.Sources;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/// The part of a proof's report that lists the open obligations and shows their counterexamples.
+record OpenObligationsSection(
+        List<ProofFindings.Failure> failures, Sources sources, DocumentBuilder out) {
+    private static final int MAX_SHOWN_COUNTEREXAMPLES = 3;
+
+    void addList() {
+        if (!failures.isEmpty()) {
+            out.addHeading("Open obligations");
+        }
+        for (var failure : failures) {
+            out.addText(
+                    Severity.BAD, 1, failure.obligation().description() + ": " + statusOf(failure));
+        }
+    }
+
+    private static String statusOf(ProofFindings.Failure failure) {
+        return switch (failure.answer()) {
+            case SAT ->
+                    failure.counterexample().filter(SolverCounterexample::isConfirmed).isPresent()
+                            ? "sat, confirmed by the compiled model"
+                            : "sat, not confirmed";
+            case RESOURCE_LIMIT -> "the solver reached its resource limit";
+            case UNKNOWN -> "the solver cannot decide it";
+            case UNSAT -> throw new IllegalArgumentException("not open: " + failure);
+        };
+    }
+
+    /// Shows the first few counterexamples, starting with those in which a step breaks a claim.
+    void addCounterexamples() {
+        var explained =
+                failures.stream()
+                        .filter(it -> it.counterexample().isPresent())
+                        .sorted(Comparator.comparing(it -> !it.breaksClaim()))
+                        .toList();
+        explained.stream().limit(MAX_SHOWN_COUNTEREXAMPLES).forEach(this::addCounterexample);
+        if (explained.size() > MAX_SHOWN_COUNTEREXAMPLES) {
+            out.addText(
+                    "To see the counterexamples of another claim, use --property NAME"
+                            + " --assume-lemmas. --format json has all of them.");
+        }
+    }
+
+    private void addCounterexample(ProofFindings.Failure failure) {
+        var counterexample = failure.counterexample().orElseThrow();
+        var instance = counterexample.size().instance();
+        var action = failure.obligation().actionName().orElseThrow();
+        var claim = failure.obligation().claimName();
+        String title;
+        if (failure.breaksClaim()) {
+            title = action + " breaks " + claim.orElseThrow();
+        } else if (counterexample.isConfirmed()) {
+            title = action + " fails";
+        } else {
+            title = action + claim.map(name -> " might break " + name).orElse(" might fail");
+        }
+        var detail =
+                counterexample
+                        .violatedClaim()
+                        .map(CallFormatter.of(instance)::formatCall)
+                        .orElse("");
+        out.addGap();
+        out.add(
+                new DocumentBlock.FullTrace(
+                        title
+                                + ProofDocument.boundsPhrase(instance)
+                                + ", from a state that may be unreachable",
+                        instance,
+                        new TitledTrace(counterexample.trace(), "not-inductive", title, detail)));
+        counterexample
+                .violatedClaim()
+                .ifPresent(it ->
+                        out.addText(
+                                Severity.BAD,
+                                1,
+                                "false: " + ModelDescriptions.formatClaimInstance(it, instance)));
+        counterexample.error().ifPresent(it -> out.add(new DocumentBlock.ModelError(it, sources)));
+        if (!counterexample.isConfirmed()) {
+            out.addText("The compiled model does not confirm this counterexample.");
+        }
+        out.addGap();
+    }
+
+    /// Shows the lemmas that an induction check suggests for the open obligations.
+    void addSuggestedLemmas(InductionReport induction) {
+        var obligations = failures.stream().map(ProofFindings.Failure::obligation).toList();
+        var lemmas = new HashSet<String>();
+        for (var result : induction.consecutionResults()) {
+            var obligation =
+                    new OpenObligation(
+                            Optional.of(result.invariantName()), Optional.of(result.actionName()));
+            if (obligations.contains(obligation)
+                    && result.outcome() instanceof ObligationOutcome.Broken(var counterexample)
+                    && !counterexample.suggestedLemma().isEmpty()
+                    && lemmas.add(counterexample.suggestedLemma())) {
+                out.addText(
+                        "This invariant holds in all explored states, and may help to prove that "
+                                + obligation.description()
+                                + ":");
+                out.addCode(counterexample.suggestedLemma());
+                out.addGap();
+            }
+        }
+    }
+
+    /// Returns the next step after a failure for which no step is known to break a claim.
+    static String adviceFor(ProofFindings.Failure failure) {
+        var action = failure.obligation().actionName();
+        if (action.isEmpty()) {
+            return "This may be false at other bounds, and lemmas cannot help. Search at the bounds"
+                    + " that you suspect with --set NAME=VALUE.";
+        }
+        if (action.get().equals(EnvironmentSteps.STUTTERING)) {
+            return "Make the claim allow a step that changes nothing.";
+        }
+        if (failure.counterexample().isPresent()) {
+            return failure.counterexample().get().isConfirmed()
+                    ? "The step fails in the state shown. Add a lemma that excludes this state, or"
+                            + " a guard to the action."
+                    : "The translation is less precise than the model in the state shown: it"
+                          + " ignores the order of collections, early exits from streams, and"
+                          + " refinements by several steps. Avoid those, or exclude the state by a"
+                          + " lemma. If the code uses none, please report a bug.";
+        }
+        return failure.answer() == Answer.SAT
+                ? "It answered sat, but no small counterexample was found, so another --seed will"
+                        + " not help. Search at the large bounds that you suspect with --set"
+                        + " NAME=VALUE. If the claim depends on the sizes of sets, restate it in"
+                        + " terms of their elements."
+                : "It gave up, and no small counterexample was found. Split the claim into smaller"
+                        + " lemmas, try another --seed, or search at the large bounds that you"
+                        + " suspect with --set NAME=VALUE.";
+    }
+}

@@ -1,0 +1,113 @@
+package dev.ironwright.invariants.prover;
+
+import dev.ironwright.invariants.prover.library.Library;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.solver.Answer;
+import dev.ironwright.invariants.prover.solver.ModelFinder;
+import dev.ironwright.invariants.prover.system.EnvironmentSteps;
+import dev.ironwright.invariants.prover.system.SymbolicModel;
+import dev.ironwright.invariants.prover.validation.CounterexampleReader;
+import dev.ironwright.invariants.prover.validation.ModelSizes;
+import dev.ironwright.invariants.prover.validation.SolverCounterexample;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.Value;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
+
+/// Collects the open obligations of a proof, each with the solver's counterexample if it has a
+/// small one. Another thread may read the results.
+final class FailureAnalysis {
+    private final List<ProofFindings.Failure> failures = new CopyOnWriteArrayList<>();
+    private final List<ModelSizes.SizedInstance> suspectSizes = new CopyOnWriteArrayList<>();
+
+    /// Returns a finder that prefers the bounds of the base instance.
+    static ModelFinder modelFinderFor(
+            SymbolicModel model, ModelSizes sizes, BooleanSupplier shouldStop) {
+        var preferences = new ArrayList<Term>();
+        model.bounds()
+                .unknowns()
+                .forEach((name, unknown) -> {
+                    var preferred = Value.constant(sizes.base().boundValues().get(name));
+                    if (preferred instanceof SymbolicCollection list) {
+                        preferences.add(Terms.equal(unknown.elements().size(), list.size()));
+                        LongStream.range(0, list.size().value())
+                                .mapToObj(Term::number)
+                                .forEach(i ->
+                                        preferences.add(
+                                                Equality.of(
+                                                        unknown.elements().elementAt(i),
+                                                        list.elementAt(i))));
+                    } else {
+                        preferences.add(Equality.of(unknown, preferred));
+                    }
+                });
+        var system = model.system();
+        var vocabulary =
+                Failures.ignored(() ->
+                        system.areEqual(
+                                system.arbitraryState("", Map.of()),
+                                system.arbitraryState("other!", Map.of())));
+        return new ModelFinder(vocabulary, preferences, Library.computedFunctions(), shouldStop);
+    }
+
+    List<ProofFindings.Failure> failures() {
+        return List.copyOf(failures);
+    }
+
+    /// Returns the bounds of the solver's counterexamples.
+    List<ModelSizes.SizedInstance> suspectSizes() {
+        return List.copyOf(suspectSizes);
+    }
+
+    void add(Obligations.Failure failure) {
+        failures.add(
+                new ProofFindings.Failure(
+                        failure.obligation(), failure.answer(), Optional.empty()));
+    }
+
+    /// Adds a failure with a counterexample that the compiled model confirms, or else with the first.
+    void addExplained(
+            Obligations.Failure failure, ModelFinder finder, CounterexampleReader reader) {
+        add(failure); // The time may expire during the search.
+        var obligation = failure.obligation();
+        var step =
+                obligation.actionName().filter(name -> !name.equals(EnvironmentSteps.STUTTERING));
+        var candidates = new ArrayList<SolverCounterexample>();
+        var size =
+                finder.find(
+                        failure.query(),
+                        solution ->
+                                reader.sizeOf(solution)
+                                        .filter(it -> {
+                                            var candidate =
+                                                    step.flatMap(name ->
+                                                            reader.replay(
+                                                                    solution,
+                                                                    it,
+                                                                    name,
+                                                                    obligation.claimName()));
+                                            candidate.ifPresent(candidates::add);
+                                            return step.isEmpty()
+                                                    || candidate
+                                                            .filter(
+                                                                    SolverCounterexample
+                                                                            ::isConfirmed)
+                                                            .isPresent();
+                                        }));
+        size.ifPresent(suspectSizes::add);
+        var best = candidates.stream().filter(it -> it.isConfirmed() || size.isEmpty()).findFirst();
+        if (size.isPresent() || best.isPresent()) {
+            failures.set(
+                    failures.size() - 1, new ProofFindings.Failure(obligation, Answer.SAT, best));
+        }
+    }
+}

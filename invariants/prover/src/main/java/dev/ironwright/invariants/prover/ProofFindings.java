@@ -1,0 +1,35 @@
+package dev.ironwright.invariants.prover;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.invariants.prover.solver.Answer;
+import dev.ironwright.invariants.prover.validation.SolverCounterexample;
+
+import java.util.List;
+import java.util.Optional;
+
+/// What a proof found besides its outcome.
+///
+/// @param shortCheck the search that preceded the proof
+/// @param failures the open obligations, in the order in which they were attempted
+/// @param unsupported the constructs outside the supported subset
+public record ProofFindings(
+        Optional<Report> shortCheck,
+        List<Failure> failures,
+        List<ProofOutcome.Unsupported> unsupported) {
+
+    /// An open obligation, with the solver's answer.
+    public record Failure(
+            OpenObligation obligation,
+            Answer answer,
+            Optional<SolverCounterexample> counterexample) {
+        /// Returns true if a step of the compiled model breaks the claim.
+        public boolean breaksClaim() {
+            return counterexample.filter(it -> !it.trace().transitions().isEmpty()).isPresent();
+        }
+    }
+
+    public ProofFindings {
+        failures = List.copyOf(failures);
+        unsupported = List.copyOf(unsupported);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.ironwright.invariants.prover.validation;
+
+import com.google.common.primitives.Ints;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.system.SymbolicClaim;
+import dev.ironwright.invariants.prover.system.SymbolicModel;
+import dev.ironwright.invariants.prover.system.SymbolicState;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.BoundsType;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.MistakeException;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Turns the solver's models into states, and replays them in the compiled model.
+///
+/// @param state the symbolic state that the models describe
+/// @param claims the claims of the proof, whose state invariants hold in that state
+public record CounterexampleReader(
+        SymbolicModel model, ModelSizes sizes, SymbolicState state, List<SymbolicClaim> claims) {
+    private static final int MAX_HOSTS = 64;
+
+    /// Returns the instance with the bounds of a model, unless it is invalid or too large.
+    public Optional<ModelSizes.SizedInstance> sizeOf(Interpretation solution) {
+        if (model.system().layout().roles().stream()
+                .anyMatch(role -> solution.evaluate(role.size()) > MAX_HOSTS)) {
+            return Optional.empty();
+        }
+        var decoder = new ValueDecoder(solution);
+        var settings = new HashMap<>(sizes.base().settings());
+        try {
+            model.bounds()
+                    .unknowns()
+                    .forEach((name, value) ->
+                            settings.put(name, BoundsType.setting(decoder.decode(value))));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+        return sizes.at(settings).filter(ModelSizes::hasFewActions);
+    }
+
+    /// Replays a model of the obligation that a step preserves a claim or, if no claim is named, runs
+    /// without errors. Returns empty if the model is not a valid state.
+    public Optional<SolverCounterexample> replay(
+            Interpretation solution,
+            ModelSizes.SizedInstance size,
+            String stepName,
+            Optional<String> claimName) {
+        try {
+            var sampler = new StateSampler(withOnlyAction(size.instance(), stepName), 0, 0);
+            var start = new Trace(sampler.normalize(stateOf(solution)), List.of());
+            var unconfirmed =
+                    new SolverCounterexample(size, start, Optional.empty(), Optional.empty());
+            boolean premisesHold =
+                    claims.stream()
+                            .filter(SymbolicClaim::isStateInvariant)
+                            .allMatch(claim -> sampler.satisfies(claim.type(), start));
+            return Optional.of(
+                    premisesHold
+                            ? confirm(unconfirmed, sampler, stepName, claimName)
+                            : unconfirmed);
+        } catch (IllegalArgumentException | MistakeException | StateSampler.OverflowException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Removes the other actions, which might fail in the same state.
+    private static Instance withOnlyAction(Instance instance, String name) {
+        var actions = Values.filter(instance.actions(), it -> it.type().name().equals(name));
+        return new Instance(
+                instance.model(),
+                instance.bounds(),
+                instance.setup(),
+                instance.hosts(),
+                actions,
+                instance.domains());
+    }
+
+    private SolverCounterexample confirm(
+            SolverCounterexample candidate,
+            StateSampler sampler,
+            String stepName,
+            Optional<String> claimName) {
+        var claim = claimName.flatMap(sizes.model()::claim);
+        var trace = candidate.trace();
+        try {
+            for (var transition : sampler.transitionsOrThrow(trace.initial())) {
+                if (claim.isPresent() && transition.stepName().equals(stepName)) {
+                    trace =
+                            candidate
+                                    .trace()
+                                    .then(
+                                            new Trace.Transition(
+                                                    transition.step(),
+                                                    transition.successor().get()));
+                    var violation = sampler.violationOrThrow(claim.get(), trace);
+                    if (violation.isPresent()) {
+                        return new SolverCounterexample(
+                                candidate.size(), trace, violation, Optional.empty());
+                    }
+                }
+            }
+            return candidate;
+        } catch (MistakeException e) {
+            return new SolverCounterexample(
+                    candidate.size(), trace, Optional.empty(), Optional.of(e.mistake()));
+        }
+    }
+
+    private GlobalState stateOf(Interpretation solution) {
+        var decoder = new ValueDecoder(solution);
+        var hosts = new ArrayList<At<?>>();
+        for (var role : model.system().layout().roles()) {
+            decoder.elementsOf(state.hostsOf(role))
+                    .forEach(host -> hosts.add((At<?>) decoder.decode(host)));
+        }
+        var packets = new ArrayList<Packet<?>>();
+        for (var messageClass : model.system().messageClasses()) {
+            for (var packet : decoder.elementsOf(state.packetsOf(messageClass))) {
+                int copies = Ints.checkedCast(solution.evaluate(state.copiesOf(packet)));
+                packets.addAll(Collections.nCopies(copies, (Packet<?>) decoder.decode(packet)));
+            }
+        }
+        Function<Value, Optional<Object>> variables =
+                value ->
+                        value == Value.Marker.UNDEFINED
+                                ? Optional.empty()
+                                : Optional.of(decoder.decode(value));
+        return new GlobalState(
+                hosts, packets, variables.apply(state.shared()), variables.apply(state.ghost()));
+    }
+}

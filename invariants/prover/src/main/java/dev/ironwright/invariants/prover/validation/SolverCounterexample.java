@@ -1,0 +1,25 @@
+package dev.ironwright.invariants.prover.validation;
+
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.model.Mistake;
+
+import java.util.Optional;
+
+/// The solver's counterexample to an obligation, as a state of the compiled model.
+///
+/// @param trace the state, which may be unreachable, and the step from it that breaks the claim,
+///     if the compiled model has one
+/// @param violatedClaim the instance of the claim that is false in the compiled model
+/// @param error the error of the step or the claim in the compiled model
+public record SolverCounterexample(
+        ModelSizes.SizedInstance size,
+        Trace trace,
+        Optional<Claim> violatedClaim,
+        Optional<Mistake> error) {
+    /// Returns true if the compiled model fails as the solver predicts, from a state in which the
+    /// compiled invariants hold.
+    public boolean isConfirmed() {
+        return violatedClaim.isPresent() || error.isPresent();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.ironwright.invariants.prover;
+
+import static dev.ironwright.invariants.prover.TestModels.TOKEN_RING;
+import static dev.ironwright.invariants.prover.TestModels.assertProved;
+import static dev.ironwright.invariants.prover.TestModels.edited;
+import static dev.ironwright.invariants.prover.TestModels.prove;
+import static dev.ironwright.invariants.prover.TestModels.withMembers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.prover.validation.ModelSizes;
+import dev.ironwright.protocols.Values;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+
+/// Tests the conditions that a proof states, and the short check that precedes it.
+@Tag("integration")
+class ProofScopeTest {
+    /// Returns the token ring with more bounds, and with this body of their constructor.
+    private static String withConstructor(String body) {
+        return edited(
+                TOKEN_RING,
+                "int nodes) {}",
+                "int nodes, @Default(\"0\") @Range(min = 0) int faulty, @Default(\"1\")"
+                        + " List<Integer> ids) { Bounds { "
+                        + body.replace("REJECT", "throw new IllegalArgumentException();")
+                        + " } }");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '@',
+            textBlock =
+                    """
+                    if (nodes <= 3 * faulty) REJECT @ nodes > 3 * faulty
+                    if (nodes > 4) REJECT if (faulty > (nodes - 1) / 2) REJECT @ nodes <= 4; faulty <= (nodes - 1) / 2
+                    if (nodes % 2 == 0 && ids.size() > 1) REJECT @ (nodes % 2 != 0 || ids.size() <= 1)
+                    if (ids.contains(7)) REJECT @ bounds that pass the checks at Ring.java:5
+                    nodes = Math.min(nodes, 4); @ nodes as its constructor changes it
+                    """)
+    void parametersStateWhatTheConstructorImposes(String body, String conditions) {
+        var report = prove(withConstructor(body));
+        assertProved(report);
+        assertEquals(
+                "nodes >= 1; faulty >= 0; any ids; " + conditions,
+                String.join("; ", report.parameters()));
+    }
+
+    @Test
+    void boundsChangeTogetherWhereTheConstructorRequiresIt() {
+        var model = TestModels.load(withConstructor("if (nodes != 3 * faulty + 3) REJECT"));
+        var sizes = Prover.coveredSizes(model, ProofRequest.DEFAULT).nearby();
+        var descriptions = Values.map(sizes, ModelSizes.SizedInstance::description);
+        assertTrue(descriptions.contains("nodes=6 faulty=1 ids=1"), descriptions::toString);
+    }
+
+    @Test
+    void overflowAtTheDefaultBoundsIsAViolation() {
+        var source =
+                edited(
+                        TOKEN_RING,
+                        "to(new Node(true))",
+                        "to(new Node(Integer.MAX_VALUE + at.index() > 0))");
+        var outcome = assertInstanceOf(ProofOutcome.Violated.class, prove(source).outcome());
+        assertInstanceOf(Verdict.Failed.class, outcome.search().verdict());
+        assertEquals("Take runs without errors", outcome.obligation().description());
+    }
+
+    @Test
+    void answerToAMessageWithAnOptionalIsProvedNotToFail() {
+        assertProved(
+                prove(
+                        withMembers(
+                                TOKEN_RING,
+                                """
+                                record Hint(Optional<Integer> value) implements Message {}
+                                record Answer() implements Receive<Node, Hint> {
+                                    public Outcome<Node> step(Node self, Packet<Hint> in, Local at) {
+                                        return to(self).send(in.source(), new Hint(Optional.empty()));
+                                    }
+                                }
+                                """)));
+    }
+
+    @Test
+    void assumedLemmasNeverGiveAProof() {
+        var source = edited(TOKEN_RING, "return a.equals(b); }", "return true; }");
+        var request = ProofRequest.DEFAULT.withAssumedLemmas(true);
+        var report = prove(source, request.withProperties(List.of("OneHolder")));
+        assertEquals(
+                new ProofOutcome.Conditional(
+                        List.of("OneHolder"), List.of("NotHeldInFlight", "OneToken")),
+                report.outcome());
+        assertEquals(List.of(), report.provedClaims());
+        assertInstanceOf(
+                ProofOutcome.NotInductive.class,
+                prove(source, request.withProperties(List.of("NotHeldInFlight"))).outcome());
+    }
+}
