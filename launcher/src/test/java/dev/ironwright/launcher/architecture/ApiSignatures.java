@@ -2,7 +2,6 @@ package dev.ironwright.launcher.architecture;
 
 import static java.util.stream.Collectors.joining;
 
-import com.google.common.reflect.ClassPath;
 import com.google.common.reflect.TypeToken;
 
 import java.io.IOException;
@@ -11,12 +10,12 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
-import java.util.ArrayDeque;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,39 +23,34 @@ import java.util.stream.Stream;
 /// Describes a type as a set of facts that client code can depend on, one per line.
 ///
 /// A change is compatible if it removes no fact and adds no method that clients must implement.
-/// Run [#main] with a release on the class path to print that release's baseline.
+/// Run [#main] in the repository's root, with a release on the class path, to print that
+/// release's baseline.
 final class ApiSignatures {
-    private static final Pattern PUBLIC_PACKAGES =
-            Pattern.compile(
-                    "(?!.*\\.internal\\b)dev\\.ironwright\\.((protocols|junit|runtime)\\b.*|explorer|invariants)");
-    private static final Pattern PROJECT_TYPE = Pattern.compile("dev\\.ironwright\\.[\\w.$]+");
+    private static final Pattern QUOTED_NAME = Pattern.compile("`([^`]+)`");
     private static final String ABSTRACT = "abstract ";
 
     private ApiSignatures() {}
 
-    /// Prints the types of the public packages, and every type outside the `internal` packages
-    /// that their signatures expose.
+    /// Prints the types that the manual lists.
     static void main() throws IOException, ClassNotFoundException {
-        var pending = new ArrayDeque<String>();
-        ClassPath.from(ApiSignatures.class.getClassLoader()).getAllClasses().stream()
-                .filter(it -> PUBLIC_PACKAGES.matcher(it.getPackageName()).matches())
-                .forEach(it -> pending.add(it.getName()));
-        var api = new TreeMap<String, Set<String>>();
-        while (!pending.isEmpty()) {
-            var type = load(pending.remove());
-            if (isAccessible(type)
-                    && !type.getName().contains(".internal.")
-                    && !api.containsKey(type.getName())) {
-                var facts = facts(type);
-                api.put(type.getName(), facts);
-                PROJECT_TYPE
-                        .matcher(String.join(" ", facts))
-                        .results()
-                        .forEach(it -> pending.add(it.group()));
+        for (var name : listedTypes(Path.of("docs/api.md"))) {
+            System.out.println(name + "\n  " + String.join("\n  ", facts(load(name))));
+        }
+    }
+
+    /// Reads the binary names from the page's table rows: a package, followed by its types.
+    static Set<String> listedTypes(Path page) throws IOException {
+        var types = new TreeSet<String>();
+        for (var line : Files.readAllLines(page)) {
+            if (line.startsWith("| `")) {
+                var names = QUOTED_NAME.matcher(line).results().map(it -> it.group(1)).toList();
+                names.stream()
+                        .skip(1)
+                        .forEach(
+                                name -> types.add(names.getFirst() + "." + name.replace('.', '$')));
             }
         }
-        api.forEach(
-                (name, facts) -> System.out.println(name + "\n  " + String.join("\n  ", facts)));
+        return types;
     }
 
     static Class<?> load(String name) throws ClassNotFoundException {
@@ -150,7 +144,7 @@ final class ApiSignatures {
         return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
     }
 
-    private static boolean isAccessible(Class<?> type) {
+    static boolean isAccessible(Class<?> type) {
         var outer = type.getEnclosingClass();
         return isVisible(type.getModifiers()) && (outer == null || isAccessible(outer));
     }

@@ -1,6 +1,7 @@
 package dev.ironwright.launcher.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.Resources;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +19,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// Checks the public API against `released-api.txt`, the baseline that [ApiSignatures] printed
-/// for the latest release, and `InductionReport.broken`, which released programs call. This class
-/// is public so that its nested examples count as API.
+/// for the latest release, and against the list in the manual. This class is public so that
+/// its nested examples count as API.
 public class PublicApiTest {
+    private static final Path API_PAGE = Path.of("../docs/api.md");
+
+    @Test
+    void manualListsEveryReleasedType() throws IOException {
+        var unlisted = new TreeSet<>(released().keySet());
+        unlisted.removeAll(ApiSignatures.listedTypes(API_PAGE));
+        assertEquals(Set.of(), unlisted);
+    }
+
+    @Test
+    void listedTypesArePublicAndNotInternal() throws IOException, ClassNotFoundException {
+        for (var name : ApiSignatures.listedTypes(API_PAGE)) {
+            assertTrue(ApiSignatures.isAccessible(ApiSignatures.load(name)), name);
+            assertFalse(name.contains(".internal."), name);
+        }
+    }
+
     @Test
     void currentApiIsCompatibleWithTheReleasedApi() throws IOException {
         var breaks = new ArrayList<String>();

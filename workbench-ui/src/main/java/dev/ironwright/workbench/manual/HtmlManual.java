@@ -44,6 +44,7 @@ public final class HtmlManual {
                     "existing-code",
                     "upgrading",
                     "reference",
+                    "api",
                     "limits",
                     "glossary",
                     "benchmarks",
