@@ -2,6 +2,7 @@ package dev.ironwright.explorer.cluster;
 
 import dev.ironwright.explorer.Coverage;
 import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.protocols.internal.ImmutableTypes;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.Records;
@@ -22,8 +23,13 @@ import java.io.OutputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// Serializes model values for other cluster processes. Extends Java serialization to
 /// `Optional` and to records that do not implement `Serializable`.
@@ -103,6 +109,14 @@ public final class ValueCoding {
         }
     }
 
+    /// The serialization proxy for a view of a collection.
+    private record Copied(Object copy) implements Serializable {
+
+        private Object readResolve() {
+            return copy;
+        }
+    }
+
     private final class ValueOutputStream extends ObjectOutputStream {
 
         ValueOutputStream(OutputStream out) throws IOException {
@@ -121,11 +135,29 @@ public final class ValueCoding {
                 return new Constant(constantField.getDeclaringClass(), constantField.getName());
             }
             return switch (value) {
-                case Written _, Perhaps _, Constant _ -> value;
+                case Written _, Perhaps _, Constant _, Copied _ -> value;
                 case Record record -> Written.of(record);
                 case Optional<?> optional -> new Perhaps(optional.orElse(null));
+                case Serializable _ -> value;
+                case List<?> view when !ImmutableTypes.isThirdParty(view.getClass()) ->
+                        new Copied(allowsNull(view) ? view.stream().toList() : List.copyOf(view));
+                case Set<?> view when ImmutableTypes.isKeySetView(view.getClass()) ->
+                        new Copied(
+                                view.size() < 2 && !allowsNull(view)
+                                        ? Set.copyOf(view)
+                                        : Collections.unmodifiableSet(new LinkedHashSet<>(view)));
                 default -> value;
             };
+        }
+    }
+
+    /// The JDK's views are not serializable. Their copies must treat a lookup of null alike.
+    private static boolean allowsNull(Collection<?> view) {
+        try {
+            var _ = view.contains(null);
+            return true;
+        } catch (NullPointerException _) {
+            return false;
         }
     }
 

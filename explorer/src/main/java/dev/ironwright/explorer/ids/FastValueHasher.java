@@ -217,7 +217,12 @@ public final class FastValueHasher {
         }
         return switch (strategy.valueKind) {
             case ENUM -> strategy.enumConstantHashes[((Enum<?>) value).ordinal()];
-            case LIST -> hashList((List<?>) value, field);
+            case LIST -> {
+                if (StableHash.reversesMutableList(value)) {
+                    throw new UnhashableValueException();
+                }
+                yield hashList((List<?>) value, field);
+            }
             case SET -> hashSet((Set<?>) value, field);
             case MAP -> hashMap((Map<?, ?>) value, field);
             case OPTIONAL -> hashOptional((Optional<?>) value, field);

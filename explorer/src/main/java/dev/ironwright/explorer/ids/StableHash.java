@@ -152,6 +152,8 @@ public final class StableHash {
             return className.startsWith("java.util.ImmutableCollections")
                     || ImmutableTypes.iteratesInValueOrder(type)
                     || ImmutableTypes.isImmutableContainer(type)
+                    || ImmutableTypes.isKeySetView(type)
+                    || ImmutableTypes.isReversedView(type)
                     || JDK_IMMUTABLE_CLASS_NAMES.matcher(className).matches()
                     || className.startsWith("com.google.common.collect.")
                             && className.contains("mmutable")
@@ -169,7 +171,7 @@ public final class StableHash {
             }
         }
 
-        private static HashingStrategy unsupportedStrategy(Class<?> type) {
+        private static Unsupported unsupportedStrategy(Class<?> type) {
             return new Unsupported(
                     type.isArray() || isContainer(type)
                             ? new Mistake(
@@ -318,7 +320,19 @@ public final class StableHash {
         return hash;
     }
 
+    /// Returns true for a reversed view of a mutable list, which its class does not reveal.
+    static boolean reversesMutableList(Object value) {
+        return ImmutableTypes.isReversedView(value.getClass())
+                && STRATEGY_BY_CLASS.get(((List<?>) value).reversed().getClass())
+                        instanceof HashingStrategy.Unsupported;
+    }
+
     private static long hashOrdered(Collection<?> values, HashOverrides hashOverrides) {
+        if (reversesMutableList(values)) {
+            throw HashingStrategy.unsupportedStrategy(((List<?>) values).reversed().getClass())
+                    .modelError()
+                    .asException();
+        }
         long hash = EMPTY_LIST_HASH;
         for (var value : values) {
             hash = sequence(hash, of(value, hashOverrides));

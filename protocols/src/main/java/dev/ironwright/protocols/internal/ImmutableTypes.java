@@ -10,10 +10,15 @@ import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /// Recognizes the container classes that their libraries declare to be immutable.
 public final class ImmutableTypes {
+
+    private static final Class<?> KEY_SET_CLASS = Map.of(0, 0).keySet().getClass();
+    private static final Class<?> REVERSED_LIST_CLASS =
+            List.of(0, 1, 2).reversed().getClass().getNestHost();
 
     private ImmutableTypes() {}
 
@@ -42,6 +47,18 @@ public final class ImmutableTypes {
                 || type == CompactMap.class
                 || type == StableSet.class
                 || type == StableMap.class;
+    }
+
+    /// Returns true for the class of `Map.of(…).keySet()`. It is the default of
+    /// `AbstractMap`, which the JDK's mutable maps override.
+    public static boolean isKeySetView(Class<?> type) {
+        return type == KEY_SET_CLASS;
+    }
+
+    /// Returns true for the classes of `list.reversed()`. Such a view is immutable if its own
+    /// `reversed()` is.
+    public static boolean isReversedView(Class<?> type) {
+        return REVERSED_LIST_CLASS.isAssignableFrom(type);
     }
 
     /// Returns true for a class that belongs to neither the JDK, Guava nor the modelling API.
