@@ -6,7 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /// Names the domain of a parameter: a method of the bounds that returns its values, or a role
-/// for a [HostId]. The default is the parameter's name or its plural.
+/// for a [HostId]. The default is the parameter's name or its plural in -s or -es. A component
+/// of the type of the shared variables needs it to be a parameter and not the current value.
 ///
 /// ```java
 /// record Bounds(@Default("1,2") List<Integer> data) {}

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 final class CodeDigest {
 
     /// Increment when the checker finds other states or verdicts for unchanged model code.
-    private static final int SEMANTICS_VERSION = 1;
+    private static final int SEMANTICS_VERSION = 2;
 
     /// Members through which code can depend on more than the classes that it names.
     private static final Pattern EXTERNAL_INPUT_APIS =

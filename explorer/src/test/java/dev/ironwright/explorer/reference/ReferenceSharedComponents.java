@@ -32,8 +32,10 @@ final class ReferenceSharedComponents {
     static Optional<Object> sharedValueIn(Action<?> action, Instance instance) {
         return Records.components(action.getClass()).stream()
                 .filter(component ->
-                        instance.setup().shared().stream()
-                                .anyMatch(component.getType()::isInstance))
+                        instance.actions().stream()
+                                .map(BoundAction::action)
+                                .filter(action.getClass()::isInstance)
+                                .anyMatch(listed -> Records.get(component, listed) == null))
                 .findFirst()
                 .map(component -> Records.get(component, action));
     }

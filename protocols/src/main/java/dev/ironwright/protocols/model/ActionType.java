@@ -126,7 +126,7 @@ public record ActionType(
         var typeToken = TypeToken.of(recordClass);
         var stateClass = typeToken.resolveType(typeParameters[0]).getRawType();
         var hasMessage = actionInterface == Receive.class || actionInterface == ReadInbox.class;
-        var sharedComponent = SharedComponents.find(recordClass, boundsClass);
+        var sharedComponent = Binding.sharedComponentOf(recordClass, boundsClass);
         return new ActionType(
                 (Class<? extends Action<?>>) recordClass,
                 stateClass,
@@ -135,7 +135,7 @@ public record ActionType(
                         : Optional.empty(),
                 sharedComponent
                         .<Class<?>>map(RecordComponent::getType)
-                        .or(() -> sharedVariablesType(actionInterface, typeToken)),
+                        .or(() -> Binding.sharedArgumentOf(recordClass).map(TypeToken::getRawType)),
                 Records.components(recordClass).stream()
                         .filter(component -> !sharedComponent.equals(Optional.of(component)))
                         .map(Parameter::of)
@@ -163,18 +163,7 @@ public record ActionType(
                 || ReadHosts.class.isAssignableFrom(recordClass);
     }
 
-    private static Optional<Class<?>> sharedVariablesType(
-            Class<?> actionInterface, TypeToken<?> typeToken) {
-        var typeParameters = actionInterface.getTypeParameters();
-        if (actionInterface == HostSharedAction.class) {
-            return Optional.of(typeToken.resolveType(typeParameters[1]).getRawType());
-        }
-        return actionInterface == SharedAction.class || actionInterface == ReadHosts.class
-                ? Optional.of(typeToken.resolveType(typeParameters[0]).getRawType())
-                : Optional.empty();
-    }
-
-    private static Class<?> actionInterfaceOf(Class<?> recordClass) {
+    static Class<?> actionInterfaceOf(Class<?> recordClass) {
         return Stream.<Class<?>>of(
                         HostAction.class,
                         Receive.class,

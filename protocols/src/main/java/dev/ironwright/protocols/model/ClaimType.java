@@ -10,7 +10,6 @@ import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Eventually;
 import dev.ironwright.protocols.EventuallyAlways;
-import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.LeadsTo;
@@ -38,11 +37,11 @@ public record ClaimType(
 
     /// The model's types that are needed to classify the components of a claim.
     ///
-    /// @param sharedVariableTypes the records of shared variables
+    /// @param sharedVariableTypes the types of the shared variables
     /// @param refinementsBySpecState the refinement claim for each specification state type
     record ModelTypes(
             Class<?> boundsClass,
-            Set<Class<?>> sharedVariableTypes,
+            Set<TypeToken<?>> sharedVariableTypes,
             Map<Class<?>, ClaimType> refinementsBySpecState) {}
 
     /// The claim's name: the record's simple name.
@@ -129,17 +128,8 @@ public record ClaimType(
         if (rawType == Environment.class) {
             return new Component.TheEnvironment();
         }
-        if (modelTypes.sharedVariableTypes.contains(rawType)) {
-            return new Component.SharedVariables(rawType);
-        }
-        if (modelTypes.refinementsBySpecState.containsKey(rawType)) {
-            return new Component.Abstraction(
-                    rawType, modelTypes.refinementsBySpecState.get(rawType));
-        }
-        if (Ghost.class.isAssignableFrom(rawType)) {
-            return new Component.GhostVariables(rawType);
-        }
-        return classifyGenericType(component.getGenericType())
+        return Binding.currentValueOf(component, modelTypes)
+                .or(() -> classifyGenericType(component.getGenericType()))
                 .orElseGet(() -> new Component.Values(Parameter.of(component)));
     }
 

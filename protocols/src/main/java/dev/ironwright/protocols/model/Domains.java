@@ -67,7 +67,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         if (parameter.type() instanceof Class<?> type
                 && isMistakenForSharedVariable(ownerClass, type)
                 && findDomainByName(parameter).isEmpty()) {
-            throw misusedSharedVariables(ownerClass, parameter, type);
+            throw noDomainError(ownerClass, parameter);
         }
         return subsetElement(parameter)
                 .<List<?>>map(element -> subsetsOf(ownerClass, element))
@@ -91,16 +91,19 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         if (domainMethod.isPresent()) {
             return Optional.of(element).filter(_ -> !listsWholeSets(domainMethod.get(), element));
         }
-        var domainName = parameter.in().orElse(parameter.name());
-        if (elementType == HostId.class
-                && roleNames().stream()
-                        .anyMatch(
-                                role -> domainName.equals(role) || domainName.equals(role + "s"))) {
-            return Optional.of(
-                    new Parameter(parameter.name(), elementType, Optional.of(domainName)));
-        }
-        return Optional.of(element)
-                .filter(_ -> parameter.in().isEmpty() && findDomainByType(element).isPresent());
+        return Optional.of(parameter.element(elementType, roleNames()))
+                .filter(it ->
+                        namesRole(it) || it.in().isEmpty() && findDomainByType(it).isPresent());
+    }
+
+    /// Returns true if a name, and not just the type, selects the parameter's domain.
+    boolean isNamed(Parameter parameter) {
+        return findDomainMethod(parameter).isPresent()
+                || namesRole(subsetElement(parameter).orElse(parameter));
+    }
+
+    private boolean namesRole(Parameter parameter) {
+        return parameter.type() == HostId.class && parameter.roleAmong(roleNames()).isPresent();
     }
 
     /// Returns true if the method lists the values of a set parameter, and not their elements.
@@ -233,7 +236,7 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         return setup.roles().stream().map(Setup.Role::name).toList();
     }
 
-    private Optional<List<?>> findDomainByName(Parameter parameter) {
+    Optional<List<?>> findDomainByName(Parameter parameter) {
         return findDomainMethod(parameter).map(this::domainValuesOf);
     }
 
@@ -286,15 +289,9 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
     }
 
     private List<HostId> hostDomainOf(Parameter parameter) {
-        var roleName =
-                setup.roles().stream()
-                        .map(Setup.Role::name)
-                        .filter(name ->
-                                parameter.domainNames().contains(name)
-                                        || parameter.in().equals(Optional.of(name + "s")))
-                        .findFirst();
-        return roleName.map(
-                        name -> hosts.stream().filter(host -> host.role().equals(name)).toList())
+        return parameter
+                .roleAmong(roleNames())
+                .map(name -> hosts.stream().filter(host -> host.role().equals(name)).toList())
                 .orElse(hosts);
     }
 
@@ -306,8 +303,8 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         var type = sharedType.getSimpleName();
         var domainHint =
                 sharedType.isEnum()
-                        ? " To range over the constants instead, add the method `List<%s> %s()` to the bounds."
-                                .formatted(type, parameter.in().orElse(parameter.name() + "s"))
+                        ? " To range over the constants instead, add the method `List<%s> %s()` to the bounds, and name it with @In."
+                                .formatted(type, parameter.name() + "s")
                         : "";
         var problem =
                 Action.class.isAssignableFrom(owner)
@@ -326,7 +323,8 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
 
     private MistakeException noDomainError(Class<?> ownerClass, Parameter parameter) {
         if (parameter.type() instanceof Class<?> type
-                && type.isRecord()
+                && (type.isRecord() || type.isEnum())
+                && parameter.in().isEmpty()
                 && setup.shared().stream().anyMatch(type::isInstance)) {
             return misusedSharedVariables(ownerClass, parameter, type);
         }

@@ -38,7 +38,7 @@ public record Instance(
         var model = declaredModel.withClaimsEnabledBy(bounds);
         var declaredSetup = InitialSharedValues.expandCollection(model, setup(model, bounds));
         var setup = networkOverride.map(declaredSetup::over).orElse(declaredSetup);
-        SharedComponents.requireDeclared(model, bounds, setup);
+        Binding.validate(model, bounds, setup);
         new ModelValidator(setup).check(model);
         var instance = of(model, bounds, setup);
         new InitialHostIds(instance).check(List.of(setup.shared(), setup.ghost()));

@@ -46,7 +46,7 @@ public record Labels(Class<? extends Record> bounds) {
     /// receiving action reads.
     public boolean isArgument(RecordComponent component) {
         return !BoundsType.isPart(bounds, component.getType())
-                && SharedComponents.find(component.getDeclaringRecord(), bounds).stream()
+                && Binding.sharedComponentOf(component.getDeclaringRecord(), bounds).stream()
                         .noneMatch(sharedComponent ->
                                 sharedComponent.getName().equals(component.getName()));
     }

@@ -145,10 +145,7 @@ public record Model(
 
     private static ClaimType.ModelTypes modelTypesOf(
             Class<?> boundsClass, List<ActionType> actions, List<Class<?>> memberTypes) {
-        var sharedTypes =
-                actions.stream()
-                        .flatMap(action -> action.shared().stream())
-                        .collect(Collectors.toSet());
+        var sharedTypes = Binding.sharedTypes(actions);
         var typesWithoutRefinements = new ClaimType.ModelTypes(boundsClass, sharedTypes, Map.of());
         return new ClaimType.ModelTypes(
                 boundsClass,

@@ -1,11 +1,13 @@
 package dev.ironwright.protocols.model;
 
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.In;
 
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A record component of an action or claim that ranges over a constant domain.
 ///
@@ -21,6 +23,29 @@ public record Parameter(String name, Type type, Optional<String> in) {
 
     /// Returns the candidate names of the domain, in lookup order.
     public List<String> domainNames() {
-        return in.map(List::of).orElseGet(() -> List.of(name, name + "s", name + "es"));
+        return in.map(List::of).orElseGet(() -> withPlurals(name));
+    }
+
+    /// Returns the role that a host id ranges over, or empty for all hosts. [In] may name
+    /// the role in the plural.
+    public Optional<String> roleAmong(List<String> roleNames) {
+        return Stream.concat(
+                        domainNames().stream().filter(roleNames::contains),
+                        roleNames.stream()
+                                .filter(role -> in.filter(withPlurals(role)::contains).isPresent()))
+                .findFirst();
+    }
+
+    /// Returns the parameter for the elements of a set that names no collection in the bounds.
+    /// A set of host ids may be named after a role in the plural.
+    public Parameter element(Type elementType, List<String> roleNames) {
+        var named = new Parameter(name, elementType, in.or(() -> Optional.of(name)));
+        return elementType == HostId.class && named.roleAmong(roleNames).isPresent()
+                ? named
+                : new Parameter(name, elementType, in);
+    }
+
+    private static List<String> withPlurals(String noun) {
+        return List.of(noun, noun + "s", noun + "es");
     }
 }

@@ -145,6 +145,23 @@ class ActionComponentProofsTest {
     }
 
     @Test
+    void claimComponentWithInRangesOverItsDomain() {
+        var source =
+                REGISTRY.replace(
+                        "int nodes) {}",
+                        "int nodes) { List<Registry> blanks() { return List.of(new"
+                                + " Registry(Optional.empty())); } }");
+        var claim =
+                """
+                record Compared(Registry registry, @In("blanks") Registry blank) implements Invariant {
+                    public boolean holds() { return %s; }
+                }
+                """;
+        assertProved(prove(withMembers(source, claim.formatted("blank.leader.isEmpty()"))));
+        var _ = openObligationOf(withMembers(source, claim.formatted("registry.equals(blank)")));
+    }
+
+    @Test
     void receivingActionsReadAndWriteTheSharedVariables() {
         assertProved(prove(REGISTRY));
     }

@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.LeadsTo;
 import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.model.Ambiguities;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 
@@ -38,13 +39,17 @@ public final class CheckWarnings {
         EQUAL_PACKETS,
         REPEATED_SETTING,
         UNKNOWN_HOST,
-        ABSENT_PACKET
+        ABSENT_PACKET,
+        AMBIGUOUS_COMPONENT
     }
 
     /// Returns all warnings about a check.
     public static List<Warning> of(Report report) {
         var warnings = new ArrayList<>(vacuityWarnings(report));
         warnings.addAll(setupAndPacketWarnings(report));
+        Ambiguities.in(report.instance())
+                .forEach((name, text) ->
+                        warnings.add(new Warning(Kind.AMBIGUOUS_COMPONENT, name, text)));
         report.instance().model().claims().stream()
                 .filter(CheckWarnings::appliesToAbsentPackets)
                 .map(CheckWarnings::absentPacketWarning)

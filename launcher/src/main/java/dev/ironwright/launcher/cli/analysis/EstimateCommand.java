@@ -66,6 +66,7 @@ public final class EstimateCommand implements Command {
         var requestedPlan = options.searchOptions().toPlan();
         var timeLimit = new TimeLimit(requestedPlan.maxTime());
         var loadedModel = modelChoice.load();
+        loadedModel.warnOfAmbiguities(console);
         var searchPlan =
                 requestedPlan.withMaxTime(
                         options.hasOption("--max-time")

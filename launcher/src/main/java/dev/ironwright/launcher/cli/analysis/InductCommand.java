@@ -74,6 +74,7 @@ public final class InductCommand implements Command {
         boolean isJsonOutput = options.outputFormat() == OutputFormat.JSON;
         var loadedModel =
                 timeLimit.runWithinLimit("loading", () -> inductArguments.modelChoice().load());
+        loadedModel.ifPresent(it -> it.warnOfAmbiguities(console));
         if (loadedModel.isEmpty()) {
             var reason = InductArguments.notLoadedReason(searchControl.stopped());
             var modelName = inductArguments.modelChoice().modelName();

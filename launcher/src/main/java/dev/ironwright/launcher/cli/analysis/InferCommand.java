@@ -63,6 +63,7 @@ public final class InferCommand implements Command {
         var timeLimit = new TimeLimit(inferArguments.limits().totalTimeLimit(), searchControl);
         var loadedModel =
                 timeLimit.runWithinLimit("loading", () -> inferArguments.modelChoice().load());
+        loadedModel.ifPresent(it -> it.warnOfAmbiguities(console));
         if (loadedModel.isEmpty()) {
             var reason = InductArguments.notLoadedReason(searchControl.stopped());
             console.print(

@@ -75,6 +75,7 @@ public final class MutateCommand implements Command {
         var saveOptions = MutantSaveOptions.of(options);
         var arguments = MutateArguments.of(options);
         var loadedModel = arguments.modelChoice().load();
+        loadedModel.warnOfAmbiguities(console);
         boolean isTextFormat = options.outputFormat() == OutputFormat.TEXT;
         if (isTextFormat) {
             console.print(
@@ -83,10 +84,8 @@ public final class MutateCommand implements Command {
                                     loadedModel.modelName(),
                                     loadedModel.instance(),
                                     arguments.rerunCommand()));
-            loadedModel
-                    .compiledModel()
-                    .warnings()
-                    .forEach(warning -> console.printErr(warning.render()));
+            var sourceWarnings = loadedModel.compiledModel().warnings();
+            sourceWarnings.forEach(warning -> console.printErr(warning.render()));
             console.print("");
             console.out().flush();
         }

@@ -86,6 +86,7 @@ public final class SimulateCommand implements Command {
         var timeLimit =
                 new TimeLimit(options.durationValue("--max-time").orElse(Plan.DEFAULT.maxTime()));
         var loadedModel = timeLimit.loadWithinLimit(() -> modelChoice.loadWithLemmas(options));
+        loadedModel.warnOfAmbiguities(console);
         var sources = loadedModel.compiledModel().sources();
         var commandLine = rerunCommand(modelChoice, walkPlan, options);
         var textConsole = traceFile.isStandardOutput() ? console.redirectedToErr() : console;

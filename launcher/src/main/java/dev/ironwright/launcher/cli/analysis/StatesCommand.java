@@ -92,6 +92,7 @@ public final class StatesCommand implements Command {
                         .withSymmetry(Plan.Symmetry.OFF)
                         .withAllCells();
         var loadedModel = ModelChoice.of(options).load();
+        loadedModel.warnOfAmbiguities(console);
         var searchReport =
                 TerminalRunner.runCheck(
                                 new ModelCheck(

@@ -54,6 +54,7 @@ record GoalSearch(
                                     checkArguments.rerunCommand()));
             textConsole.print("");
         }
+        loadedModel.warnOfAmbiguities(console);
         var searchResult = search(goalName, console);
         var trace = foundTrace(searchResult).map(it -> loadedModel.goalTraceItf(it, goalName));
         var obstacles = findObstacles(goalName, searchResult);

@@ -11,9 +11,11 @@ import dev.ironwright.invariants.itf.TraceOrigin;
 import dev.ironwright.invariants.liveness.GoalObstacle;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.model.Ambiguities;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
@@ -40,6 +42,13 @@ public record ModelChoice(
 
     /// A loaded model, instantiated with its bounds.
     public record LoadedModel(String modelName, Loaded compiledModel, Instance instance) {
+
+        /// Warns of ambiguous components, for a command without a check report.
+        public void warnOfAmbiguities(Console console) {
+            Ambiguities.in(instance)
+                    .values()
+                    .forEach(text -> console.printErr("Warning: " + text + "."));
+        }
 
         /// Returns the verdict's counterexample in printable form.
         public Optional<TraceTree> counterexampleTree(Verdict verdict) {

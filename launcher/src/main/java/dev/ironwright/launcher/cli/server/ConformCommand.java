@@ -134,6 +134,7 @@ public final class ConformCommand implements Command {
                 recentSteps.map(RecentSteps::instanceWithClients).orElse(checkedModel.instance());
         var loadedModel =
                 new LoadedModel(checkedModel.modelName(), checkedModel.compiledModel(), instance);
+        loadedModel.warnOfAmbiguities(console);
         boolean needsTrace =
                 options.hasOption("--trace") || options.outputFormat() == OutputFormat.JSON;
         var trace =

@@ -73,6 +73,7 @@ public final class GenerateCommand implements Command {
         var searchPlan = options.searchOptions().toPlan();
         var rerunCommand = rerunCommand(modelChoice, options);
         var loadedModel = modelChoice.load();
+        loadedModel.warnOfAmbiguities(console);
         var headerText = new HeaderText(console.outStyle());
         console.print(
                 headerText.headerLines(

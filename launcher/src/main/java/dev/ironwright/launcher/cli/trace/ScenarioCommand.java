@@ -233,6 +233,7 @@ public final class ScenarioCommand implements Command {
             ScenarioChoice scenarioChoice, ParsedOptions options, Console console) {
         var continuationTarget = ContinuationTarget.of(options);
         var loadedModel = scenarioChoice.loadModel(options);
+        loadedModel.warnOfAmbiguities(console);
         var scenarioText = new ScenarioText(loadedModel.instance(), console.outStyle());
         boolean printsText = options.outputFormat() == OutputFormat.TEXT;
         try {

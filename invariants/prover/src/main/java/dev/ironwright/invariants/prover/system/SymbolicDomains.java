@@ -80,8 +80,7 @@ record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout) {
         if (method.isPresent() && listedClassOf(method.get()) != elementClass) {
             return Optional.empty();
         }
-        var domainName = parameter.in().or(() -> Optional.of(parameter.name()));
-        var element = new Parameter(parameter.name(), elementClass, domainName);
+        var element = parameter.element(elementClass, roleNames());
         var elements = method.map(this::resultOf).orElseGet(() -> ofType(element, elementClass));
         if (!elements.isOrdered()) {
             throw new UnsupportedConstructException(
@@ -170,15 +169,15 @@ record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout) {
             throw new UnsupportedConstructException(
                     "the domain of the parameter " + parameter.name());
         }
-        return layout.roles().stream()
-                .filter(role ->
-                        parameter.domainNames().contains(Role.nameOf(role.stateClass()))
-                                || parameter
-                                        .in()
-                                        .equals(Optional.of(Role.nameOf(role.stateClass()) + "s")))
-                .findFirst()
-                .map(Role::hosts)
+        var roleNames = roleNames();
+        return parameter
+                .roleAmong(roleNames)
+                .map(name -> layout.roles().get(roleNames.indexOf(name)).hosts())
                 .orElseGet(layout::hosts);
+    }
+
+    private List<String> roleNames() {
+        return Values.map(layout.roles(), role -> Role.nameOf(role.stateClass()));
     }
 
     /// Returns the bounds of type `int` or `long` by name, in declaration order.

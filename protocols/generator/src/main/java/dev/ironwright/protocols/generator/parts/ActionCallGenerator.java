@@ -19,7 +19,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Generates the loops with which a server tries an action for every value of its parameters.
 ///
@@ -192,18 +191,12 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
     /// the parameter is named after a role, such as `acceptor`, these are the hosts of that
     /// role; otherwise they are all hosts.
     private String hostsExpression(Parameter parameter) {
-        var domainNames =
-                Stream.concat(
-                                parameter.domainNames().stream(),
-                                parameter
-                                        .in()
-                                        .map(domainName -> domainName.replaceFirst("s$", ""))
-                                        .stream())
-                        .toList();
-        return layout.roles().stream()
-                .filter(role -> domainNames.contains(Names.decapitalized(role.state().name())))
-                .findFirst()
-                .map(role -> "at.hosts(%s.class)".formatted(role.state().name()))
+        var stateNames = layout.roles().stream().map(role -> role.state().name()).toList();
+        var roleNames = stateNames.stream().map(Names::decapitalized).toList();
+        return parameter
+                .roleAmong(roleNames)
+                .map(role ->
+                        "at.hosts(%s.class)".formatted(stateNames.get(roleNames.indexOf(role))))
                 .orElse("at.hosts()");
     }
 }
