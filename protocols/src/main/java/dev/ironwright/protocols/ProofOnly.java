@@ -6,7 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /// Marks invariants that only `prove` uses, typically the lemmas of a proof. They are proved like
-/// any claim, but do not slow down a search or change its counterexamples.
+/// any claim, but do not slow down a search or change its counterexamples. `check --lemmas`
+/// includes them.
 ///
 /// It applies to an [Invariant], a [Witnessed] claim or a [StepInvariant], or to all such claims
 /// that are nested in the annotated type. That type may be in a file of its own:
