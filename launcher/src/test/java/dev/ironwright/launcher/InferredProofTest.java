@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,6 +66,12 @@ class InferredProofTest {
                 }
             }
             """;
+
+    /// `Quiet` holds, but its only lemma of the supported form is false above `THRESHOLD`.
+    private static final String UNMUTED_ALARM =
+            ALARM.replace("true, true", "true, false")
+                    .replace("Ring()", "Ring(Bounds bounds)")
+                    .replace("!self.muted", "bounds.level() <= THRESHOLD");
 
     @TempDir private Path folder;
 
@@ -158,14 +165,52 @@ class InferredProofTest {
 
     @Test
     void lemmaThatIsFalseAtOtherBoundsIsPartOfTheVerdictWithATrace() throws IOException {
-        var source =
-                ALARM.replace("true, true", "true, false")
-                        .replace("Ring()", "Ring(Bounds bounds)")
-                        .replace("!self.muted", "bounds.level() <= THRESHOLD");
-        var report = Run.of("infer", save(source, 2)).out().replaceAll("\\s+", " ");
+        var report = Run.of("infer", save(UNMUTED_ALARM, 2)).out().replaceAll("\\s+", " ");
         assertTrue(report.contains("(but a lemma is false at gates=1 level=3)"), report);
         assertTrue(report.contains("this execution violates the lemma"), report);
         assertTrue(report.contains("armed: false → true"), report);
+        assertTrue(report.contains("is withheld, because it is false"), report);
+        assertFalse(report.contains("implements Invariant"), report);
+    }
+
+    @Test
+    void falseLemmaIsWithheldFromJson() throws IOException {
+        var json = Run.of("infer", save(UNMUTED_ALARM, 2), "--format", "json").json();
+        assertEquals("inductive", json.get("verdict").getAsString());
+        assertTrue(json.getAsJsonArray("lemmas").isEmpty(), json::toString);
+        assertFalse(json.get("confirmed").getAsBoolean());
+        assertFalse(json.getAsJsonArray("failsAt").isEmpty());
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @ValueSource(ints = {2, 6})
+    void failedProofSuggestsNoFalseLemma(int threshold) throws IOException {
+        var proof = prove(save(UNMUTED_ALARM, threshold), "not-inductive");
+        assertFalse(proof.toString().contains("implements Invariant"), proof::toString);
+        assertFalse(proof.getAsJsonObject("inference").getAsJsonArray("failsAt").isEmpty());
+    }
+
+    @Tag("integration")
+    @Test
+    void cancellationWhileAFalseLemmaIsReplacedDoesNotSuggestIt() throws IOException {
+        var control = new Control();
+        var wasAttempted = new AtomicBoolean();
+        var document =
+                new ProofAttempt(Loader.load(save(ALARM, 6)), ProofRequest.DEFAULT)
+                        .runAndReport(
+                                true,
+                                control,
+                                progress -> {
+                                    if (progress.startsWith("with 1 lemma")) {
+                                        wasAttempted.set(true);
+                                    } else if (wasAttempted.get()
+                                            && progress.startsWith("lemmas over")) {
+                                        control.stop();
+                                    }
+                                });
+        assertTrue(control.stopped());
+        assertEquals(List.of(), document.inferredLemmas());
     }
 
     @Tag("integration")

@@ -138,7 +138,7 @@ public record InferenceJson(
                 result.confirmationReport().filter(InductionReport::isInductive).isPresent(),
                 evidence.isMinimal(),
                 result.propertyNames(),
-                Json.mapToList(inductiveOutcome.lemmas(), it -> lemmaJson(modelName, it)),
+                Json.mapToList(result.lemmas(), it -> lemmaJson(modelName, it)),
                 List.copyOf(inductiveOutcome.singleCopyMessages()),
                 Json.mapToList(inductiveOutcome.domains(), InductionJson.FieldDomainJson::of),
                 Json.mapToList(evidence.inductiveInstances(), ModelJsonEncoder::encodeBounds),

@@ -122,15 +122,13 @@ public final class InferenceViewModel {
                 Optional.empty());
     }
 
-    /// Selects the lemmas that are not known to be false. If a property is violated at other
-    /// bounds, none is selected, because a lemma would then fail first and hide that bug.
+    /// Selects the lemmas. If a property is violated at other bounds, none is selected, because
+    /// a lemma would then fail first and hide that bug.
     private void showResult(ConfiguredModel subject, InferenceResult result) {
         selectedLemmaNames.clear();
         var unsafeExplorations = result.outcome().failedExplorations();
         if (unsafeExplorations.stream().noneMatch(InferenceOutcome.Exploration::showsBug)) {
             result.lemmas().forEach(lemma -> selectedLemmaNames.add(lemma.name()));
-            unsafeExplorations.forEach(
-                    it -> it.violatedClaims().forEach(selectedLemmaNames::remove));
         }
         state.set(new State.Finished(subject, result));
     }

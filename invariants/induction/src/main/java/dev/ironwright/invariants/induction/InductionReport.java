@@ -7,6 +7,7 @@ import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.domain.DomainSize;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
 
 import java.math.BigInteger;
@@ -107,6 +108,45 @@ public record InductionReport(
         return Stream.concat(
                 consecutionResults.stream().map(Consecution::outcome),
                 implications.stream().map(Implication::outcome));
+    }
+
+    /// Returns this report without the lemmas that its counterexamples suggest.
+    public InductionReport withoutSuggestedLemmas() {
+        return new InductionReport(
+                instance,
+                domainSizes,
+                stateCount,
+                initiationResults,
+                Values.map(
+                        consecutionResults,
+                        it ->
+                                new Consecution(
+                                        it.invariantName,
+                                        it.actionName,
+                                        withoutSuggestedLemma(it.outcome),
+                                        it.transitionCount,
+                                        it.timeSpent)),
+                Values.map(
+                        implications,
+                        it ->
+                                new Implication(
+                                        it.propertyName,
+                                        withoutSuggestedLemma(it.outcome),
+                                        it.timeSpent)),
+                packetCopyBounds,
+                fieldDomains,
+                dependencies,
+                refinementOutcomes,
+                solverCallCount,
+                elapsed,
+                cancelled);
+    }
+
+    private static ObligationOutcome withoutSuggestedLemma(ObligationOutcome outcome) {
+        return outcome instanceof ObligationOutcome.Broken(var counterexample)
+                        && !counterexample.suggestedLemma().isEmpty()
+                ? new ObligationOutcome.Broken(counterexample.withSuggestedLemma(""))
+                : outcome;
     }
 
     /// Returns whether every obligation holds.

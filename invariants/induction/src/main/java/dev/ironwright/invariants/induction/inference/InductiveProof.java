@@ -67,7 +67,7 @@ final class InductiveProof {
 
     /// Computes the dependencies, and a counterexample that each lemma excludes.
     void computeDependencies() {
-        // If the time runs out, the dependencies that the existing proofs used must suffice.
+        // If the budget runs out, the dependencies that the existing proofs used must suffice.
         namesByGoal.keySet().forEach(goal -> dependenciesByGoal.put(goal, goalsUsedBy(goal)));
         for (var goal : namesByGoal.keySet()) {
             var dependencies = new LinkedHashSet<ProofGoal>();
@@ -148,11 +148,11 @@ final class InductiveProof {
     }
 
     /// Evaluates the lemmas in the states of a sample.
-    InferenceOutcome.Exploration validateIn(StateSample sample) {
+    InferenceOutcome.Exploration validateIn(StateSample sample, FalseLemmas falseLemmas) {
         var violatedNames = new ArrayList<String>();
         Optional<Trace> trace = Optional.empty();
         for (var lemma : lemmas) {
-            var stateIndex = sample.findSatisfyingState(lemma.violationFormula(sample));
+            var stateIndex = falseLemmas.findViolation(lemma, sample);
             var name = goalName(new ProofGoal.HelperLemma(lemma));
             if (stateIndex.isPresent() && trace.isEmpty()) {
                 trace = Optional.of(sample.traceTo(stateIndex.getAsInt()));
@@ -190,6 +190,7 @@ final class InductiveProof {
                 dependencies,
                 singleCopyMessages,
                 provers.getFirst().problem().space().derivedDomains(),
-                evidence);
+                evidence,
+                Set.of());
     }
 }

@@ -5,6 +5,7 @@ import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -12,23 +13,44 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The result of inferring an inductive invariant.
 public sealed interface InferenceOutcome {
 
     /// The properties and the lemmas together are inductive.
     ///
+    /// @param lemmas all lemmas; reports show only the [Inductive#suggestedLemmas]
     /// @param dependencies for each property and lemma, the others from which its preservation
     ///     follows
     /// @param singleCopyMessages the messages of which the lemmas imply at most one copy in flight
     /// @param domains the derived and restricted domains at the requested bounds
+    /// @param falseStatements the comments of all lemmas, including earlier candidates, that
+    ///     failed in a reachable state at other bounds
     record Inductive(
             List<InferredLemma> lemmas,
             Map<String, List<String>> dependencies,
             List<String> singleCopyMessages,
             List<FieldDomain> domains,
-            Evidence evidence)
-            implements InferenceOutcome {}
+            Evidence evidence,
+            Set<String> falseStatements)
+            implements InferenceOutcome {
+
+        /// Returns the lemmas that are not known to be false.
+        public List<InferredLemma> suggestedLemmas() {
+            return Values.filter(lemmas, it -> !falseStatements.contains(it.comment()));
+        }
+
+        /// Returns the lemmas that are false at other bounds.
+        public List<InferredLemma> withheldLemmas() {
+            return Values.filter(lemmas, it -> falseStatements.contains(it.comment()));
+        }
+
+        Inductive withFalseStatements(Set<String> statements) {
+            return new Inductive(
+                    lemmas, dependencies, singleCopyMessages, domains, evidence, statements);
+        }
+    }
 
     /// A lemma as Java source.
     ///

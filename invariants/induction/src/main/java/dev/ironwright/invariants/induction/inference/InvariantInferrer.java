@@ -50,6 +50,7 @@ public final class InvariantInferrer {
     private final Set<String> usedNames;
     private final List<StateSample> trainingSamples = new ArrayList<>();
     private final InstanceSamples otherSamples = new InstanceSamples();
+    private final FalseLemmas falseLemmas = new FalseLemmas();
     private final Optional<ProofTarget> proofTarget;
     private Optional<Instance> refutedInstance = Optional.empty();
     private volatile @Nullable InferenceOutcome outcome;
@@ -80,6 +81,9 @@ public final class InvariantInferrer {
     /// Returns the best result so far. Any thread may call this.
     public InferenceOutcome bestOutcomeSoFar() {
         var publishedOutcome = outcome;
+        if (publishedOutcome instanceof InferenceOutcome.Inductive inductive) {
+            return inductive.withFalseStatements(falseLemmas.statements());
+        }
         return publishedOutcome != null
                 ? publishedOutcome
                 : new InferenceOutcome.Unknown(
@@ -281,7 +285,12 @@ public final class InvariantInferrer {
                                 validationInstances.stream()));
         var refinement =
                 new LemmaRefinement(
-                        firstResult, richerSearches, otherSamples, request, progressListener);
+                        firstResult,
+                        richerSearches,
+                        otherSamples,
+                        falseLemmas,
+                        request,
+                        progressListener);
         var result =
                 refinement.run(
                         validationInstances,
@@ -301,7 +310,10 @@ public final class InvariantInferrer {
         var proof =
                 new InductiveProof(candidate.provers(), candidate.lemmas(), javaText, usedNames);
         var validations =
-                refutedInstance.flatMap(otherSamples::sampleIfSafe).map(proof::validateIn).stream()
+                refutedInstance
+                        .flatMap(otherSamples::sampleIfSafe)
+                        .map(it -> proof.validateIn(it, falseLemmas))
+                        .stream()
                         .toList();
         var result =
                 proof.toOutcome(collectEvidence(proof, candidate.search(), validations, false));
@@ -362,7 +374,7 @@ public final class InvariantInferrer {
                 }
                 var sample = otherSamples.sampleIfSafe(otherInstance);
                 if (sample.isPresent() && !search.samples().contains(sample.get())) {
-                    validations.add(proof.validateIn(sample.get()));
+                    validations.add(proof.validateIn(sample.get(), falseLemmas));
                     if (validations.getLast().hasFailed()) {
                         refutingSamples.add(sample.get());
                     }
@@ -371,7 +383,7 @@ public final class InvariantInferrer {
             }
             var evidence = collectEvidence(proof, search, validations, isMinimal);
             if (attempt < MAX_RETRIES && !refutingSamples.isEmpty()) {
-                refutingSamples.forEach(search::addSample);
+                refutingSamples.forEach(it -> search.addSample(it, falseLemmas));
                 var closure = search.run(provers);
                 if (closure.unprovedGoal().isEmpty()) {
                     lemmas = closure.neededLemmas();

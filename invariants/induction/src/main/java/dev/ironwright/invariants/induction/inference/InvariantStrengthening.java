@@ -47,10 +47,9 @@ final class InvariantStrengthening {
     }
 
     /// Requires all lemmas to hold in a further sample.
-    void addSample(StateSample sample) {
+    void addSample(StateSample sample, FalseLemmas falseLemmas) {
         lemmaFinder.addSample(sample);
-        lemmas.removeIf(
-                lemma -> sample.findSatisfyingState(lemma.violationFormula(sample)).isPresent());
+        lemmas.removeIf(lemma -> falseLemmas.findViolation(lemma, sample).isPresent());
     }
 
     /// Returns the needed lemmas, or else the goal that cannot be preserved.

@@ -33,6 +33,7 @@ final class LemmaRefinement {
     private static final int MAX_ROUNDS_WITHOUT_PROGRESS = 2;
 
     private final InstanceSamples samples;
+    private final FalseLemmas falseLemmas;
     private final InferenceRequest request;
     private final Consumer<String> progressListener;
     private final Queue<Supplier<InvariantStrengthening>> richerSearches;
@@ -48,10 +49,12 @@ final class LemmaRefinement {
             InductiveLemmas firstResult,
             List<Supplier<InvariantStrengthening>> richerSearches,
             InstanceSamples samples,
+            FalseLemmas falseLemmas,
             InferenceRequest request,
             Consumer<String> progressListener) {
         this.richerSearches = new ArrayDeque<>(richerSearches);
         this.samples = samples;
+        this.falseLemmas = falseLemmas;
         this.request = request;
         this.progressListener = progressListener;
         candidate = firstResult;
@@ -164,7 +167,7 @@ final class LemmaRefinement {
             for (var sample : samples.safeSamples()) {
                 if (!search.samples().contains(sample) && violatesCandidate(sample)) {
                     refutedInstance = Optional.of(sample.instance());
-                    search.addSample(sample);
+                    search.addSample(sample, falseLemmas);
                     break;
                 }
             }
@@ -191,9 +194,12 @@ final class LemmaRefinement {
         return false;
     }
 
+    /// Tests every lemma, so that all false ones are recorded.
     private boolean violatesCandidate(StateSample sample) {
-        return candidate.lemmas().stream()
-                .anyMatch(lemma ->
-                        sample.findSatisfyingState(lemma.violationFormula(sample)).isPresent());
+        boolean isViolated = false;
+        for (var lemma : candidate.lemmas()) {
+            isViolated |= falseLemmas.findViolation(lemma, sample).isPresent();
+        }
+        return isViolated;
     }
 }

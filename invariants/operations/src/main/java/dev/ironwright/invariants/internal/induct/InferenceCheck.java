@@ -76,6 +76,10 @@ public record InferenceCheck(
                                 "induct refutes "
                                         + String.join(
                                                 ", ", confirmationReport.get().brokenClaimNames()));
+            } else if (!inductiveResult.withheldLemmas().isEmpty()) {
+                confirmationReport = Optional.empty();
+                unconfirmedReason =
+                        Optional.of("the lemmas that are false at other bounds are withheld");
             }
         }
         return new InferenceResult(

@@ -28,14 +28,14 @@ public record InferenceDocument(InferenceResult inferenceResult) {
     public ReportDocument fullReport() {
         var out = new DocumentBuilder();
         if (inferenceResult.outcome() instanceof InferenceOutcome.Inductive inductiveResult) {
-            if (!inductiveResult.lemmas().isEmpty()) {
+            if (!inferenceResult.lemmas().isEmpty()) {
                 out.addHeading(
                         otherBoundsRemark().isEmpty()
                                 ? "Add these lemmas to "
                                         + inferenceResult.instance().model().type().getSimpleName()
                                 : "Lemmas for these bounds only" + otherBoundsRemark());
             }
-            for (var lemma : inductiveResult.lemmas()) {
+            for (var lemma : inferenceResult.lemmas()) {
                 out.addGap();
                 out.addCode(lemma.javaSource());
             }
@@ -132,6 +132,9 @@ public record InferenceDocument(InferenceResult inferenceResult) {
     private String otherBoundsRemark() {
         var outcome = inferenceResult.outcome();
         if (outcome.failedExplorations().isEmpty()) {
+            if (!withheldLemmas(outcome).isEmpty()) {
+                return " (but a lemma is false at other bounds)";
+            }
             return refutedInstance(outcome)
                     .map(it -> " (but not inductive at " + describeBounds(it) + ")")
                     .orElse("");
@@ -142,6 +145,12 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                 .formatted(
                         failure.showsBug() ? bug : "a lemma is false",
                         describeBounds(failure.instance()));
+    }
+
+    private static List<InferenceOutcome.InferredLemma> withheldLemmas(InferenceOutcome outcome) {
+        return outcome instanceof InferenceOutcome.Inductive result
+                ? result.withheldLemmas()
+                : List.of();
     }
 
     private static Optional<Instance> refutedInstance(InferenceOutcome outcome) {
@@ -156,6 +165,11 @@ public record InferenceDocument(InferenceResult inferenceResult) {
         failures.stream()
                 .limit(MAX_LISTED_INSTANCES)
                 .forEach(it -> out.addWarning(describeFailure(it)));
+        for (var lemma : withheldLemmas(outcome)) {
+            out.addWarning(
+                    "%s is withheld, because it is false at other bounds: %s"
+                            .formatted(lemma.name(), lemma.comment().replaceFirst("\\.$", "")));
+        }
         refutedInstance(outcome)
                 .ifPresent(it ->
                         out.addWarning(

@@ -24,9 +24,10 @@ public record InferenceResult(
         Duration elapsed,
         boolean wasCancelled) {
 
+    /// Returns the inferred lemmas that are not known to be false.
     public List<InferenceOutcome.InferredLemma> lemmas() {
         return outcome instanceof InferenceOutcome.Inductive inductiveResult
-                ? inductiveResult.lemmas()
+                ? inductiveResult.suggestedLemmas()
                 : List.of();
     }
 

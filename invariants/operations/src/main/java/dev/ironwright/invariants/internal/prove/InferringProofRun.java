@@ -32,9 +32,11 @@ import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -52,7 +54,13 @@ final class InferringProofRun {
     /// The inference's thread adds to this list.
     private final List<Attempt> attempts = new CopyOnWriteArrayList<>();
 
-    private record Attempt(Loaded model, List<InferredLemma> lemmas, ProofReport report) {}
+    private record Attempt(Loaded model, List<InferredLemma> lemmas, ProofReport report) {
+        boolean refutes(InferredLemma lemma) {
+            return report.omittedClaims().getOrDefault(lemma.name(), "").startsWith("false ")
+                    || (report.outcome() instanceof ProofOutcome.NotInductive failure
+                            && failure.induction().violatedClaimNames().contains(lemma.name()));
+        }
+    }
 
     private enum Stage {
         /// Detects unsupported models, and properties that need no lemmas.
@@ -97,7 +105,7 @@ final class InferringProofRun {
             if (inference instanceof InferenceOutcome.Inductive candidate
                     && !attempts.getLast().report.isProved()
                     && !budget.isExhausted()) {
-                var last = attempt(candidate.lemmas(), Stage.LAST);
+                var last = attempt(candidate.suggestedLemmas(), Stage.LAST);
                 return document(last, last.report.outcome(), Optional.of(inference));
             }
         } catch (InductionException | MistakeException | LoadException e) {
@@ -214,6 +222,30 @@ final class InferringProofRun {
         return document(last, last.report.outcome(), inference);
     }
 
+    /// Returns the comments of the lemmas that the inference or any attempt found to be false.
+    /// An inference that ended with an error has lost its findings, so all its lemmas count.
+    private Set<String> falseStatements(Optional<InferenceOutcome> inference) {
+        var statements = new HashSet<String>();
+        var result =
+                inference
+                        .filter(InferenceOutcome.Inductive.class::isInstance)
+                        .map(InferenceOutcome.Inductive.class::cast);
+        result.ifPresent(it -> statements.addAll(it.falseStatements()));
+        for (var attempt : attempts) {
+            attempt.lemmas.stream()
+                    .filter(lemma -> result.isEmpty() || attempt.refutes(lemma))
+                    .forEach(lemma -> statements.add(lemma.comment()));
+        }
+        return statements;
+    }
+
+    /// A counterexample's lemma is tested only at small bounds, so it may restate a false one.
+    private static ProofOutcome withoutSuggestedLemmas(ProofOutcome outcome) {
+        return outcome instanceof ProofOutcome.NotInductive(var obligation, var induction)
+                ? new ProofOutcome.NotInductive(obligation, induction.withoutSuggestedLemmas())
+                : outcome;
+    }
+
     private ProofDocument document(
             Attempt attempt, ProofOutcome outcome, Optional<InferenceOutcome> inference) {
         var report = attempt.report;
@@ -224,6 +256,13 @@ final class InferringProofRun {
                                 Values.map(attempt.lemmas, InferredLemma::name),
                                 name -> !report.provedClaims().contains(name))
                         : List.<String>of();
+        var falseStatements = report.isProved() ? Set.<String>of() : falseStatements(inference);
+        var shownLemmas =
+                Values.filter(
+                        attempt.lemmas,
+                        it ->
+                                !unusedNames.contains(it.name())
+                                        && !falseStatements.contains(it.comment()));
         var statistics = report.statistics();
         var totals =
                 new ProofReport.Statistics(
@@ -242,7 +281,7 @@ final class InferringProofRun {
                         .count();
         return new ProofDocument(
                 new ProofReport(
-                        outcome,
+                        falseStatements.isEmpty() ? outcome : withoutSuggestedLemmas(outcome),
                         report.provedClaims(),
                         Maps.filterKeys(
                                 report.omittedClaims(), name -> !unusedNames.contains(name)),
@@ -254,8 +293,7 @@ final class InferringProofRun {
                 attempt.model,
                 Optional.of(
                         new ProofInference(
-                                Values.filter(
-                                        attempt.lemmas, it -> !unusedNames.contains(it.name())),
+                                shownLemmas,
                                 (int) attemptCount,
                                 inference.filter(_ -> !report.isProved()))));
     }

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /// The part that inference had in a proof.
 ///
-/// @param lemmas the proved lemmas or, if there is no proof, the last candidates
+/// @param lemmas the proved lemmas or, if there is no proof, the last candidates that are not
+///     known to be false
 /// @param attemptCount the number of sets of inferred lemmas with which a proof was attempted
 /// @param outcome the result of the inference; empty unless it helps to explain a failure
 public record ProofInference(
