@@ -122,8 +122,8 @@ public final class InferenceViewModel {
                 Optional.empty());
     }
 
-    /// Selects the lemmas. If a property is violated at other bounds, none is selected, because
-    /// a lemma would then fail first and hide that bug.
+    /// Selects the lemmas. If a property is violated at other bounds, none is selected,
+    /// because a lemma would then fail first and hide that bug.
     private void showResult(ConfiguredModel subject, InferenceResult result) {
         selectedLemmaNames.clear();
         var unsafeExplorations = result.outcome().failedExplorations();

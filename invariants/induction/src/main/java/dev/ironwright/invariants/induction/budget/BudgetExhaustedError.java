@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.induction.budget;
 
-/// Aborts an induction check at a limit or on cancellation. It extends `Error` so that it is not
-/// mistaken for an exception thrown by the model.
+/// Aborts an induction check at a limit or on cancellation. It extends `Error` so that it is
+/// not mistaken for an exception thrown by the model.
 final class BudgetExhaustedError extends Error {
 
     private static final long serialVersionUID = 1;

@@ -43,8 +43,8 @@ public record InductionLimits(
                 maxValuesPerType, maxBindings, totalTimeLimit, limit, plannedWork);
     }
 
-    /// Scales the optional phases to the time limit that the user chose. A measured time, such as
-    /// the time left, would make the results depend on load.
+    /// Scales the optional phases to the time limit that the user chose. A measured time,
+    /// such as the time left, would make the results depend on load.
     public InductionLimits plannedFor(Duration requestedTime) {
         return new InductionLimits(
                 maxValuesPerType, maxBindings, totalTimeLimit, maxWork, Work.of(requestedTime));

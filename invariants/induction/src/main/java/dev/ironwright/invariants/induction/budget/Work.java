@@ -7,27 +7,27 @@ import java.time.Duration;
 /// The operations that count against a work limit. Unlike time, their number does not depend
 /// on the machine or its load.
 ///
-/// Each has a fixed cost, which approximates its CPU time in nanoseconds, including that of the
-/// surrounding code.
+/// Each has a fixed cost, which approximates its CPU time in nanoseconds, including that of
+/// the surrounding code.
 public enum Work {
-    MODEL_CALL(500),
+    MODEL_CALL(150),
     /// A poll of the budget, which stands for the loops that count nothing else.
-    POLL(300),
-    SAMPLED_SUCCESSOR(500),
-    SAMPLED_FACT(100),
-    SAT_CLAUSE(500),
-    SAT_PROPAGATION(100),
-    SAT_INSPECTION(20),
+    POLL(100),
+    SAMPLED_SUCCESSOR(800),
+    SAMPLED_FACT(800),
+    SAT_CLAUSE(2_000),
+    SAT_PROPAGATION(300),
+    SAT_INSPECTION(60),
     /// The evaluation of a solver query in one state.
-    QUERY_EVALUATION(10_000),
-    FORMULA_NODE(500),
+    QUERY_EVALUATION(100_000),
+    FORMULA_NODE(5_000),
     /// The evaluation of a lemma's literals for one binding.
     LEMMA_BINDING(100),
-    VISITED_BINDING(50),
-    ATOM_EVALUATION(20),
+    VISITED_BINDING(200),
+    ATOM_EVALUATION(25),
     VECTOR_COMPARISON(5),
     /// The ranking of an atom for a hitting set.
-    ATOM_RANKING(100),
+    ATOM_RANKING(1_000),
     HITTING_SET_NODE(200);
 
     private static final long UNITS_PER_MILLISECOND = 1_000_000;
@@ -47,8 +47,8 @@ public enum Work {
         return of(Duration.ofSeconds(seconds));
     }
 
-    /// Charges operations to the budget of the current task, if any. The task is aborted only by
-    /// its next [HangGuard#checkDeadline], so this is safe in the middle of an update.
+    /// Charges operations to the budget of the current task, if any. The task is aborted only
+    /// by its next [HangGuard#checkDeadline], so this is safe in the middle of an update.
     public void charge(long count) {
         HangGuard.charge(cost * count);
     }

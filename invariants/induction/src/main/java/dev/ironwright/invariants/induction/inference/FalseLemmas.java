@@ -8,8 +8,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Tests lemmas in reachable states, and records each failure at once, so that a timeout cannot
-/// lose it. Lemmas are identified by their statements, because names vary between candidates.
+/// Tests lemmas in reachable states, and records each failure at once, so that a timeout
+/// cannot lose it. Lemmas are identified by their statements, because names vary between
+/// candidates.
 final class FalseLemmas {
     private final Set<String> statements = ConcurrentHashMap.newKeySet();
 

@@ -321,8 +321,8 @@ public final class InvariantInferrer {
         return result;
     }
 
-    /// Runs a task that only improves the presentation, for a fraction of the work done so far.
-    /// Returns whether it finished.
+    /// Runs a task that only improves the presentation, for a fraction of the work done so
+    /// far. Returns whether it finished.
     private boolean runOptionalPhase(String description, Runnable task) {
         progressListener.accept(description);
         long work = Math.max(MIN_OPTIONAL_PHASE_WORK, budget.spentWork() / 4);

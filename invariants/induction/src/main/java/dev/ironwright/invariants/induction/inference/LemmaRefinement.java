@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 /// Alternates between attempting a proof for all bounds, and learning from the bounds at which
 /// the lemmas are false or not inductive.
 ///
-/// Either can be far more expensive than the other. Learning therefore runs in slices of work,
-/// which grow after each failed proof.
+/// Either can be far more expensive than the other. Learning therefore runs in slices of
+/// work, which grow after each failed proof.
 final class LemmaRefinement {
     private static final long MIN_SLICE = Work.ofSeconds(3);
     private static final int MAX_ROUNDS_WITHOUT_PROGRESS = 2;

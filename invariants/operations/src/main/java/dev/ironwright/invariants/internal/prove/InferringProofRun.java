@@ -222,8 +222,9 @@ final class InferringProofRun {
         return document(last, last.report.outcome(), inference);
     }
 
-    /// Returns the comments of the lemmas that the inference or any attempt found to be false.
-    /// An inference that ended with an error has lost its findings, so all its lemmas count.
+    /// Returns the comments of the lemmas that the inference or any attempt found to be
+    /// false. An inference that ended with an error has lost its findings, so all its lemmas
+    /// count.
     private Set<String> falseStatements(Optional<InferenceOutcome> inference) {
         var statements = new HashSet<String>();
         var result =
@@ -239,7 +240,8 @@ final class InferringProofRun {
         return statements;
     }
 
-    /// A counterexample's lemma is tested only at small bounds, so it may restate a false one.
+    /// A counterexample's lemma is tested only at small bounds, so it may restate a false
+    /// one.
     private static ProofOutcome withoutSuggestedLemmas(ProofOutcome outcome) {
         return outcome instanceof ProofOutcome.NotInductive(var obligation, var induction)
                 ? new ProofOutcome.NotInductive(obligation, induction.withoutSuggestedLemmas())
