@@ -33,9 +33,11 @@ class ProofsPageTest {
         assertTrue(failedProof.out().contains("Take preserves OneTicket"), failedProof.out());
 
         var shownStep = page.substring(page.indexOf("Take breaks")).split("```", 2)[0];
-assertTrue(collapseSpaces(failedProof.out()).contains(collapseSpaces(shownStep)), failedProof.out());
+        assertTrue(
+                collapseSpaces(failedProof.out()).contains(collapseSpaces(shownStep)),
+                failedProof.out());
 
-var inferenceOutput = runCommand("infer", source, "inductive").out();
+        var inferenceOutput = runCommand("infer", source, "inductive").out();
         for (var lemma : lemmas.split("\\R\\R", -1)) {
             assertTrue(
                     collapseSpaces(inferenceOutput).contains(collapseSpaces(lemma)),

@@ -40,7 +40,6 @@ import java.util.stream.Stream;
 final class ObligationChecker {
     private static final int MAX_DOMAIN_WIDENINGS = 12;
     private static final int WIDENING_WORK_DIVISOR = 4;
-    private static final long WORK_PER_CLAIM = Work.ofSeconds(60);
 
     private final Instance instance;
     private final InductionRequest request;
@@ -85,14 +84,12 @@ final class ObligationChecker {
                 .forEach(claimName ->
                         pendingTasks.add(() -> checkImplication(hypothesis, replayer, claimName)));
         // A hard obligation must not use up the time of the easy ones.
-        pendingTasks.removeIf(
-                task -> HangGuard.runWithinBudget(budget.subBudget(WORK_PER_CLAIM), task));
+        pendingTasks.removeIf(task -> HangGuard.runWithinBudget(budgetForOneClaim(), task));
         pendingTasks.forEach(Runnable::run);
 
         if (request.computesDependencies()) {
             listener.onProgress(0, 0, "dependencies between invariants");
-            HangGuard.runWithinBudget(
-                    budget.subBudget(WORK_PER_CLAIM), () -> computeDependencies(hypothesis));
+            HangGuard.runWithinBudget(budgetForOneClaim(), () -> computeDependencies(hypothesis));
         }
         if (results.buildReport().isInductive()) {
             checkOtherRefinements(hypothesis, replayer);
@@ -285,7 +282,7 @@ final class ObligationChecker {
                 listener.onProgress(0, 0, "refinement " + claim.name());
                 var obligation = new ClaimObligation(claim.name(), Optional.empty());
                 HangGuard.runWithinBudget(
-                        budget.subBudget(WORK_PER_CLAIM),
+                        budgetForOneClaim(),
                         () ->
                                 results.recordRefinement(
                                         claim.name(),
@@ -378,5 +375,9 @@ final class ObligationChecker {
                             .filter(it -> unsatCore.remove(violationsByInvariant.get(it)))
                             .toList());
         }
+    }
+
+    private TimeBudget budgetForOneClaim() {
+        return budget.subBudget(Work.of(request.limits().timeLimitPerClaim()));
     }
 }

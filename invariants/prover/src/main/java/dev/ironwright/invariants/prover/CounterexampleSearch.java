@@ -34,6 +34,7 @@ final class CounterexampleSearch {
     private static final int MAX_INDUCTION_INSTANCES = 4;
     private static final long MAX_STATES = 100_000;
     private static final long INDUCTION_WORK = Work.ofSeconds(10);
+    private static final long SUGGESTION_WORK = Work.ofSeconds(4);
     private static final List<Integer> LARGE_SIZES = List.of(8, 20, 50);
     private static final int MAX_LARGE_INSTANCES = 9;
     private static final long MAX_LARGE_STATES = 20_000;
@@ -101,7 +102,8 @@ final class CounterexampleSearch {
             List<ProofFindings.Failure> failures,
             ModelSizes.SizedInstance size,
             List<SymbolicClaim> claims) {
-        var induction = checkInduction(size, claims).filter(InductionReport::isRefuted);
+        var induction =
+                checkInduction(size, claims, SUGGESTION_WORK).filter(InductionReport::isRefuted);
         var brokenNames = new TreeSet<String>();
         failures.forEach(it -> it.obligation().claimName().ifPresent(brokenNames::add));
         induction.ifPresent(it -> brokenNames.addAll(it.brokenClaimNames()));
@@ -145,7 +147,7 @@ final class CounterexampleSearch {
 
     private Optional<ProofOutcome> refuteInduction(
             ModelSizes.SizedInstance size, List<SymbolicClaim> claims, OpenObligation obligation) {
-        var induction = checkInduction(size, claims);
+        var induction = checkInduction(size, claims, INDUCTION_WORK);
         var broken = induction.map(it -> brokenObligationsOf(it, obligation)).orElse(List.of());
         if (broken.isEmpty()) {
             return Optional.empty();
@@ -159,7 +161,7 @@ final class CounterexampleSearch {
     }
 
     private Optional<InductionReport> checkInduction(
-            ModelSizes.SizedInstance size, List<SymbolicClaim> claims) {
+            ModelSizes.SizedInstance size, List<SymbolicClaim> claims, long maxWork) {
         if (budget.isExhausted()) {
             return Optional.empty();
         }
@@ -182,7 +184,7 @@ final class CounterexampleSearch {
                         ShortSearch.enabledNames(instance, refinements),
                         InductionLimits.DEFAULT
                                 .withTotalTimeLimit(budget.remaining())
-                                .withMaxWork(INDUCTION_WORK),
+                                .withMaxWork(maxWork),
                         new ShortSearch(MAX_STATES, budget).planFor(size),
                         false);
         try {

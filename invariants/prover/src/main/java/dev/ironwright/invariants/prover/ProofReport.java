@@ -33,6 +33,8 @@ public record ProofReport(
                     "the axioms about the sizes of finite sets",
                     "the Z3 solver");
 
+    static final String FALSE_IN_SAMPLE = "false in a sampled state";
+
     /// The work that a run did.
     ///
     /// @param obligationCount the number of discharged obligations
@@ -64,6 +66,11 @@ public record ProofReport(
     public Map<String, String> droppedLemmas() {
         return Maps.filterValues(
                 omittedClaims, reason -> !ClaimSelection.OMISSION_REASONS.contains(reason));
+    }
+
+    /// Returns true for a lemma that was dropped because a sampled state violates it.
+    public boolean isKnownToBeFalse(String lemmaName) {
+        return FALSE_IN_SAMPLE.equals(omittedClaims.get(lemmaName));
     }
 
     public boolean isProved() {

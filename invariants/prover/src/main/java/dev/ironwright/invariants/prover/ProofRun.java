@@ -318,7 +318,7 @@ final class ProofRun {
             if (requiredClaims.contains(claim) || samples.satisfy(claim)) {
                 claims.add(claim);
             } else {
-                omittedClaims.put(claim.name(), "false in a sampled state");
+                omittedClaims.put(claim.name(), ProofReport.FALSE_IN_SAMPLE);
             }
         }
         var search = new ProofSearch(obligations, claims, requiredClaims, guessGroups);

@@ -126,6 +126,7 @@ final class LemmaGeneralizer {
                         MAX_DOMAIN_VALUES,
                         MAX_ASSIGNMENTS,
                         requestedLimits.totalTimeLimit(),
+                        requestedLimits.timeLimitPerClaim(),
                         requestedLimits.maxWork(),
                         requestedLimits.plannedWork());
         var observedValues = new ObservedValues(() -> sample);

@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.Induction;
+import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.counterexample.ReachabilitySearch;
@@ -56,9 +57,11 @@ final class InferringProofRun {
 
     private record Attempt(Loaded model, List<InferredLemma> lemmas, ProofReport report) {
         boolean refutes(InferredLemma lemma) {
-            return report.omittedClaims().getOrDefault(lemma.name(), "").startsWith("false ")
+            return report.isKnownToBeFalse(lemma.name())
                     || (report.outcome() instanceof ProofOutcome.NotInductive failure
-                            && failure.induction().violatedClaimNames().contains(lemma.name()));
+                            && failure.induction().stream()
+                                    .anyMatch(
+                                            it -> it.violatedClaimNames().contains(lemma.name())));
         }
     }
 
@@ -243,8 +246,18 @@ final class InferringProofRun {
     /// A counterexample's lemma is tested only at small bounds, so it may restate a false
     /// one.
     private static ProofOutcome withoutSuggestedLemmas(ProofOutcome outcome) {
-        return outcome instanceof ProofOutcome.NotInductive(var obligation, var induction)
-                ? new ProofOutcome.NotInductive(obligation, induction.withoutSuggestedLemmas())
+        return outcome
+                        instanceof
+                        ProofOutcome.NotInductive(
+                                var obligation,
+                                var instance,
+                                var brokenNames,
+                                var induction)
+                ? new ProofOutcome.NotInductive(
+                        obligation,
+                        instance,
+                        brokenNames,
+                        induction.map(InductionReport::withoutSuggestedLemmas))
                 : outcome;
     }
 
