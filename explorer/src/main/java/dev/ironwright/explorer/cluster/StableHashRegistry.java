@@ -2,6 +2,7 @@ package dev.ironwright.explorer.cluster;
 
 import dev.ironwright.explorer.equivalence.StateEquivalence;
 import dev.ironwright.explorer.ids.StableHash;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.model.Mistake;
 
 import java.util.Map;
@@ -54,7 +55,10 @@ public final class StableHashRegistry {
                     "Their hashCode() results collide. Make the class a record, which"
                             + " gets a 64-bit hash.");
         }
-        if (existingValue != null && !equivalence.equivalent(existingValue, value)) {
+        // Every search identifies equal environments, whatever the order of their crashes.
+        if (existingValue != null
+                && !(value instanceof Environment)
+                && !equivalence.equivalent(existingValue, value)) {
             throw hashError(
                     value,
                     "a cluster search cannot distinguish equal values that behave differently:"

@@ -70,6 +70,12 @@ class ResumeAgreementTest {
                                 seed));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void resumedClusterSearchMatchesUnderFaults(Network network) {
+        assertAgreement(FaultyProtocols.instance(23, network), FaultyProtocols.plan(23), 23);
+    }
+
     @Tag("long")
     @ParameterizedTest
     @EnumSource
@@ -121,7 +127,7 @@ class ResumeAgreementTest {
         // The second run rechecks a finished search, including its findings.
         for (int run = 0; run < 2; run++) {
             var report = check(instance, plan, checkpointFolder, Origin.SAVED, cluster);
-            assertEquals(Findings.of(expected), Findings.of(report));
+            assertEquals(Findings.of(expected), Findings.of(report), report.verdict()::toString);
             new TraceValidator(instance).assertValidTraces(report);
             removeDigest(checkpointFolder);
         }
