@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.model;
 
+import com.google.common.reflect.Reflection;
+
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.HostId;
@@ -83,11 +85,17 @@ public record Instance(
         } catch (InvocationTargetException e) {
             throw BoundsType.toRejectionError(model.type(), e);
         } catch (IllegalArgumentException e) {
-            var settingsText = new StringJoiner(" ", " (bounds: ", ")").setEmptyValue("");
-            BoundsType.valuesOf(bounds)
-                    .forEach((name, value) ->
-                            settingsText.add(name + "=" + BoundsType.setting(value)));
-            throw new IllegalArgumentException(e.getMessage() + settingsText, e);
+            throw new IllegalArgumentException(e.getMessage() + settingsText(bounds), e);
+        } catch (MistakeException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new Mistake(
+                            Mistake.Kind.MALFORMED,
+                            siteOf(model, e),
+                            "the setup threw " + e + settingsText(bounds),
+                            "Correct the setup, or reject these bounds with @Range or in their"
+                                    + " constructor.")
+                    .asException();
         } catch (AssertionError e) {
             throw failedAssertionError(model, e);
         } catch (ReflectiveOperationException e) {
@@ -100,18 +108,32 @@ public record Instance(
         }
     }
 
+    private static String settingsText(Record bounds) {
+        var text = new StringJoiner(" ", " (bounds: ", ")").setEmptyValue("");
+        BoundsType.valuesOf(bounds)
+                .forEach((name, value) -> text.add(name + "=" + BoundsType.setting(value)));
+        return text.toString();
+    }
+
+    /// Returns the innermost call in the model's package that led to a failure of the setup.
+    private static Mistake.Site siteOf(Model model, Throwable failure) {
+        return Stream.of(failure.getStackTrace())
+                .filter(frame ->
+                        Reflection.getPackageName(frame.getClassName())
+                                .equals(model.type().getPackageName()))
+                .findFirst()
+                .map(frame ->
+                        new Mistake.Site(
+                                frame.getClassName(),
+                                frame.getMethodName(),
+                                frame.getLineNumber(),
+                                Optional.empty(),
+                                Optional.empty()))
+                .orElseGet(() -> Mistake.Site.of(model.type(), "setup"));
+    }
+
     private static MistakeException failedAssertionError(Model model, AssertionError exception) {
-        var errorSite =
-                Stream.of(exception.getStackTrace())
-                        .findFirst()
-                        .map(stackFrame ->
-                                new Mistake.Site(
-                                        stackFrame.getClassName(),
-                                        stackFrame.getMethodName(),
-                                        stackFrame.getLineNumber(),
-                                        Optional.empty(),
-                                        Optional.empty()))
-                        .orElseGet(() -> Mistake.Site.of(model.type(), "setup"));
+        var errorSite = siteOf(model, exception);
         var messageSuffix = exception.getMessage() == null ? "" : ": " + exception.getMessage();
         return new MistakeException(
                 new Mistake(
