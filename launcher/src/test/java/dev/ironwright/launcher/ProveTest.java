@@ -260,4 +260,33 @@ class ProveTest {
                         .claim("WithinCapacity")
                         .isPresent());
     }
+
+    @Test
+    void provedLemmaThatTheBoundsDisableHasAWarning() throws IOException {
+        var source =
+                TURNSTILE
+                        .replace(
+                                "int limit) {}",
+                                "int limit) { boolean isNegative() { return limit < 0; } }")
+                        .replace(
+                                "record WithinCapacity",
+                                "@When(\"isNegative\") record WithinCapacity");
+        var run = prove(source, "--property NeverNegative --format json");
+        assertTrue(
+                run.json()
+                        .get("warnings")
+                        .toString()
+                        .contains("WithinCapacity was never evaluated"),
+                run::toString);
+    }
+
+    @Test
+    void exceptionInTheSetupIsAModellingErrorWithItsLine() throws IOException {
+        var source =
+                TURNSTILE.replace(
+                        "Gate.class, 1,", "Gate.class, java.util.List.of(1).get(bounds.limit),");
+        var run = prove(source, "--seed 0");
+        assertEquals(150, run.exit(), run::toString);
+        assertTrue(run.err().contains("Turnstile.java:9:"), run::err);
+    }
 }

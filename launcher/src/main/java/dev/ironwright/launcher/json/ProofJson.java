@@ -11,7 +11,6 @@ import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.validation.SolverCounterexample;
-import dev.ironwright.invariants.report.CheckWarnings;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -187,9 +186,7 @@ public record ProofJson(
                 report.outcome() instanceof ProofOutcome.Conditional it
                         ? it.assumedNames()
                         : List.of(),
-                WarningJson.of(
-                        findings.shortCheck().map(CheckWarnings::of).orElse(List.of()),
-                        document.loadedModel().warnings()),
+                WarningJson.of(document.checkWarnings(), document.loadedModel().warnings()),
                 statistics.validatedBounds(),
                 statistics.comparisonCount(),
                 statistics.obligationCount(),

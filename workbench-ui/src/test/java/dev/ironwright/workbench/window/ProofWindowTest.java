@@ -178,7 +178,9 @@ class ProofWindowTest {
             window.click("#proof-result .open-trace");
             window.await(window.model().pageProperty(), Page.TRACE::equals);
             var trace = window.model().trace().displayedTraceProperty().get().orElseThrow();
-            assertEquals("Enter breaks NeverThree", trace.title());
+            assertEquals(
+                    "breaks NeverThree in Enter from a state that may be unreachable",
+                    trace.title());
             window.screenshot("proof-solver-step");
 
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);

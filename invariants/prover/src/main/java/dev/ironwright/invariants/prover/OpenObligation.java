@@ -37,7 +37,7 @@ public record OpenObligation(Optional<String> claimName, Optional<String> action
     /// Returns the obligation as a clause, such as `Grant preserves OneHolder`.
     public String description() {
         if (claimName.isEmpty()) {
-            return actionName.orElse("the setup") + " runs without errors";
+            return actionName.orElse("each host initializer") + " runs without errors";
         }
         return actionName
                 .map(action -> action + " preserves " + claimName.get())

@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.prover.ProofOutcome.Undecided;
 import dev.ironwright.invariants.prover.ProofRequest.Searches;
+import dev.ironwright.invariants.prover.solver.ModelFinder;
 import dev.ironwright.invariants.prover.solver.ObligationSolver;
 import dev.ironwright.invariants.prover.solver.QueryFolder;
 import dev.ironwright.invariants.prover.source.SourceIndex;
@@ -227,10 +228,16 @@ final class ProofRun {
         obligationCount = obligations::dischargedCount;
         var search = prepareSearch(translated, obligations);
         provedEntries = () -> obligations.indexFor(search.claims());
-        var violation = runShortCheck(translated);
-        if (violation.isPresent()) {
-            return violation.get();
-        }
+        return runShortCheck(translated)
+                .orElseGet(() -> solve(translated, search, obligations, finder));
+    }
+
+    /// Attempts the obligations, and explains a failure if there is a finder.
+    private ProofOutcome solve(
+            TranslatedModel translated,
+            ProofSearch search,
+            Obligations obligations,
+            Optional<ModelFinder> finder) {
         Predicate<Obligations.Failure> onFailure =
                 failure -> {
                     var reader =
@@ -271,6 +278,18 @@ final class ProofRun {
                     Values.map(translated.selection().requiredClaims(), ClaimType::name);
             return new ProofOutcome.Conditional(
                     requiredNames, Values.filter(names, it -> !requiredNames.contains(it)));
+        }
+        if (shortCheck.isPresent()
+                && names.size() > translated.selection().requiredClaims().size()) {
+            // The lemmas are reported as proved too, so the warnings must cover them.
+            var check =
+                    new ShortSearch(SHORT_CHECK_STATES, budget)
+                            .run(
+                                    translated.sizes().base(),
+                                    Values.map(search.claims(), SymbolicClaim::type));
+            if (!ShortSearch.isViolation(check) && !budget.isExhausted()) {
+                shortCheck = Optional.of(check);
+            }
         }
         provedClaims = names;
         generatedInvariants = Values.map(search.guesses(), GuessedInvariant::name);

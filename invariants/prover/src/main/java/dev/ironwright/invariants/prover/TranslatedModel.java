@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.prover;
 
+import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.source.SourceIndex;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
@@ -13,6 +14,8 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.When;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
@@ -57,11 +60,15 @@ record TranslatedModel(
         var omitted = new HashMap<>(selection.omittedClaims());
         for (var type : types) {
             if (selection.requiredClaims().contains(type)) {
+                requireWellFormed(type, sizes);
                 Rejections.recover(
                         () -> claims.add(SymbolicClaim.of(model.system(), type)), () -> false);
             } else if (!Rejections.areCollected()) {
                 try {
+                    requireWellFormed(type, sizes);
                     claims.add(SymbolicClaim.of(model.system(), type));
+                } catch (MistakeException e) {
+                    omitted.put(type.name(), "invalid: " + e.mistake().what());
                 } catch (UnsupportedConstructException e) {
                     omitted.put(
                             type.name(),
@@ -76,6 +83,14 @@ record TranslatedModel(
             }
         }
         return new TranslatedModel(sizes, selection, model, claims, omitted);
+    }
+
+    /// Rejects a claim that the checker rejects, with the checker's explanation.
+    private static void requireWellFormed(ClaimType claim, ModelSizes sizes) {
+        var instance = sizes.base().instance();
+        var _ =
+                new StateClaims(
+                        instance.claiming(ShortSearch.enabledNames(instance, List.of(claim))));
     }
 
     static ModelSizes sizesOf(Loaded loadedModel, ProofRequest request, Model model) {

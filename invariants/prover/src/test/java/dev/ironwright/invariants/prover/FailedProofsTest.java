@@ -164,8 +164,8 @@ class FailedProofsTest {
                         "15 the setting Setup.clocks",
                         "20 a hash code",
                         "20 a while loop",
+                        "27 the bit operation \"and\"",
                         "27 the method Stream.sorted",
-                        "27 the operator \"and\"",
                         "31 a division by anything but a positive constant"),
                 constructs.toList());
     }

@@ -8,11 +8,13 @@ import static dev.ironwright.invariants.prover.TestModels.withMembers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.prover.validation.ModelSizes;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.MistakeException;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,5 +105,34 @@ class ProofScopeTest {
         assertInstanceOf(
                 ProofOutcome.NotInductive.class,
                 prove(source, request.withProperties(List.of("NotHeldInFlight"))).outcome());
+    }
+
+    @Test
+    void libraryCallThatRejectsBoundsQualifiesTheTheorem() {
+        var report =
+                prove(
+                        edited(
+                                TOKEN_RING,
+                                "bounds.nodes(), at",
+                                "List.of(1, 1, 2, 3).get(bounds.nodes()), at"));
+        assertProved(report);
+        assertEquals(
+                List.of("nodes >= 1", "bounds for which the setup does not throw"),
+                report.parameters());
+    }
+
+    @Test
+    void claimThatTheCheckerRejectsIsAModellingError() {
+        var source =
+                withMembers(
+                        edited(TOKEN_RING, "new Setup()", "new Setup().shared(Mode.ON)"),
+                        """
+                        enum Mode { ON, OFF }
+                        record IsOn(Mode current) implements Invariant {
+                            public boolean holds() { return current == Mode.ON; }
+                        }
+                        """);
+        var error = assertThrows(MistakeException.class, () -> prove(source));
+        assertTrue(error.mistake().what().contains("which no action uses"), error::toString);
     }
 }

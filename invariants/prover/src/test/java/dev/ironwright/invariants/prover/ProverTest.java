@@ -363,7 +363,7 @@ class ProverTest {
                 "new Node(self.own + 1, self.own) | at.index() == 137 ? new Node(-5, -5) : new"
                         + " Node(self.own + 1, self.own) | Forget preserves NotAhead",
                 "new Node(START, START) | new Node(START, List.of(START).get(at.index() / 137)) |"
-                        + " the setup runs without errors"
+                        + " each host initializer runs without errors"
             })
     void errorAtAnUnsampledHostLeavesItsObligationOpen(
             String code, String wrongCode, String obligation) {

@@ -23,6 +23,7 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ProofJson;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.MistakeException;
 
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -100,15 +101,20 @@ public final class ProveCommand implements Command {
             printHeader(modelChoice, options, console);
         }
         var control = new Control();
-        var document =
-                TerminalRunner.run(
-                        console,
-                        control,
-                        progressLine ->
-                                attempt.runAndReport(
-                                        options.hasOption("--infer"),
-                                        control,
-                                        text -> progressLine.print(() -> text)));
+        ProofDocument document;
+        try {
+            document =
+                    TerminalRunner.run(
+                            console,
+                            control,
+                            progressLine ->
+                                    attempt.runAndReport(
+                                            options.hasOption("--infer"),
+                                            control,
+                                            text -> progressLine.print(() -> text)));
+        } catch (MistakeException e) {
+            throw CommandFailure.invalidModel(e, loadedModel.sources());
+        }
 
         if (isJsonOutput) {
             console.print(Json.serialize(ProofJson.of(modelChoice.modelName(), document)));

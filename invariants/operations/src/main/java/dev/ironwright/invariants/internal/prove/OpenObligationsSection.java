@@ -67,14 +67,17 @@ record OpenObligationsSection(
         var instance = counterexample.size().instance();
         var action = failure.obligation().actionName().orElseThrow();
         var claim = failure.obligation().claimName();
-        String title;
+        String effect;
         if (failure.breaksClaim()) {
-            title = action + " breaks " + claim.orElseThrow();
+            effect = "breaks " + claim.orElseThrow();
         } else if (counterexample.isConfirmed()) {
-            title = action + " fails";
+            effect = "fails";
         } else {
-            title = action + claim.map(name -> " might break " + name).orElse(" might fail");
+            effect = claim.map(name -> "might break " + name).orElse("might fail");
         }
+        var origin = " from a state that may be unreachable";
+        var caption = action + " " + effect + ProofDocument.boundsPhrase(instance) + "," + origin;
+        var title = effect + " in " + action + origin;
         var detail =
                 counterexample
                         .violatedClaim()
@@ -83,9 +86,7 @@ record OpenObligationsSection(
         out.addGap();
         out.add(
                 new DocumentBlock.FullTrace(
-                        title
-                                + ProofDocument.boundsPhrase(instance)
-                                + ", from a state that may be unreachable",
+                        caption,
                         instance,
                         new TitledTrace(counterexample.trace(), "not-inductive", title, detail)));
         counterexample
@@ -115,9 +116,10 @@ record OpenObligationsSection(
                     && !counterexample.suggestedLemma().isEmpty()
                     && lemmas.add(counterexample.suggestedLemma())) {
                 out.addText(
-                        "This invariant holds in all explored states, and may help to prove that "
-                                + obligation.description()
-                                + ":");
+                        "This invariant holds in the states explored%s. It excludes some counterexamples to \"%s\", though perhaps not the one shown:"
+                                .formatted(
+                                        ProofDocument.boundsPhrase(induction.instance()),
+                                        obligation.description()));
                 out.addCode(counterexample.suggestedLemma());
                 out.addGap();
             }
@@ -146,8 +148,8 @@ record OpenObligationsSection(
         return failure.answer() == Answer.SAT
                 ? "It answered sat, but no small counterexample was found, so another --seed will"
                         + " not help. Search at the large bounds that you suspect with --set"
-                        + " NAME=VALUE. If the claim depends on the sizes of sets, restate it in"
-                        + " terms of their elements."
+                        + " NAME=VALUE. If the claim depends on counting, see \"Sizes of sets\" in"
+                        + " the manual's page on proofs."
                 : "It gave up, and no small counterexample was found. Split the claim into smaller"
                         + " lemmas, try another --seed, or search at the large bounds that you"
                         + " suspect with --set NAME=VALUE.";

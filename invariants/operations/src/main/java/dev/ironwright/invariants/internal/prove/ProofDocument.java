@@ -26,6 +26,7 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Instance;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -144,7 +145,7 @@ public record ProofDocument(
                                     ? "in the first "
                                             + formatCount(check.census().distinct(), "state")
                                     : "in a check";
-                    CheckWarnings.of(check)
+                    checkWarnings()
                             .forEach(it ->
                                     out.addWarning(
                                             scope
@@ -152,6 +153,29 @@ public record ProofDocument(
                                                     + ", "
                                                     + it.text()));
                 });
+    }
+
+    /// Returns the warnings of the short check, and one for each proved claim that it had to omit.
+    public List<CheckWarnings.Warning> checkWarnings() {
+        var warnings = new ArrayList<CheckWarnings.Warning>();
+        proofReport
+                .findings()
+                .shortCheck()
+                .ifPresent(check -> {
+                    warnings.addAll(CheckWarnings.of(check));
+                    for (var name : proofReport.provedClaims()) {
+                        if (check.instance().model().claim(name).isEmpty()) {
+                            warnings.add(
+                                    new CheckWarnings.Warning(
+                                            CheckWarnings.Kind.NEVER_ASKED,
+                                            name,
+                                            name
+                                                    + " was never evaluated. If it has @When, make"
+                                                    + " sure that other bounds enable it"));
+                        }
+                    }
+                });
+        return warnings;
     }
 
     private void addUnsupported(ProofOutcome.Unsupported first, DocumentBuilder out) {

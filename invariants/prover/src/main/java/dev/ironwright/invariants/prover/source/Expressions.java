@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.prover.source;
 
+import com.sun.source.tree.ArrayAccessTree;
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.ExpressionTree;
@@ -9,6 +10,7 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.SwitchExpressionTree;
@@ -141,6 +143,8 @@ final class Expressions {
             case SwitchExpressionTree choice ->
                     new Switches(sources, this, evaluator.statements()).evaluate(choice, bindings);
             case NewClassTree creation -> evaluateNew(creation, bindings);
+            case NewArrayTree _, ArrayAccessTree _ ->
+                    throw new UnsupportedConstructException("an array", "Use a List.");
             case LambdaExpressionTree lambda -> evaluateLambda(lambda, bindings);
             case MemberReferenceTree reference -> evaluateReference(reference, bindings);
             case MethodInvocationTree call -> evaluateCall(call, bindings);

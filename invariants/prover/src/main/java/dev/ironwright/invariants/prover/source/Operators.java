@@ -110,6 +110,7 @@ record Operators(SourceIndex sources) {
 
     private static UnsupportedConstructException unsupported(ExpressionTree expression) {
         return new UnsupportedConstructException(
-                "the operator \"" + Expressions.kindName(expression) + "\"");
+                "the bit operation \"" + Expressions.kindName(expression) + "\"",
+                "Use booleans, a Set, or arithmetic.");
     }
 }

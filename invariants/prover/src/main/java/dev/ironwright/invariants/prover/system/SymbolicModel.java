@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.prover.system;
 
 import dev.ironwright.invariants.prover.logic.AggregateAxioms;
+import dev.ironwright.invariants.prover.logic.SmtLib;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.Evaluator;
@@ -52,14 +53,12 @@ public record SymbolicModel(
                             layout.roles()
                                     .forEach(role ->
                                             assumptions.add(Terms.atMost(Terms.ZERO, role.size())));
+                            var checks = describeChecks(evaluator, model, bounds, setup.failure());
                             var system =
                                     new TransitionSystem(evaluator, model, bounds.value(), layout);
                             var symbolicModel =
                                     new SymbolicModel(
-                                            system,
-                                            bounds,
-                                            List.copyOf(assumptions),
-                                            bounds.describeChecks(setup.failure()));
+                                            system, bounds, List.copyOf(assumptions), checks);
                             Failures.ignored(() -> {
                                 system.findMessageClasses();
                                 return system.anyInitialState(state ->
@@ -68,6 +67,20 @@ public record SymbolicModel(
                             });
                             return symbolicModel;
                         });
+    }
+
+    /// A library call may also reject bounds. That is not assumed, but it limits the theorem too.
+    private static List<String> describeChecks(
+            Evaluator evaluator, Model model, SymbolicBounds bounds, Term certainFailure) {
+        var checks = bounds.describeChecks(certainFailure);
+        var possibleFailure =
+                Failures.attempt(() -> TransitionSystem.layoutOf(evaluator, model, bounds.value()))
+                        .failure();
+        boolean hasOtherFailures =
+                !SmtLib.canonicalText(possibleFailure).equals(SmtLib.canonicalText(certainFailure));
+        return hasOtherFailures
+                ? Values.append(checks, "bounds for which the setup does not throw")
+                : checks;
     }
 
     /// Returns the condition that a host's initializer throws.
