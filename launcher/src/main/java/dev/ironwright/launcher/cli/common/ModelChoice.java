@@ -123,9 +123,16 @@ public record ModelChoice(
 
     /// Loads the model, with its `@ProofOnly` claims if `--lemmas` or `--property` asks for any.
     public LoadedModel loadWithLemmas(ParsedOptions options) {
-        return options.hasOption("--lemmas")
-                ? load(ProofAttempt.withProofOnlyClaims(compileModel()))
-                : loadForClaims(selectedClaims);
+        if (!options.hasOption("--lemmas")) {
+            return loadForClaims(selectedClaims);
+        }
+        var compiled = compileModel();
+        if (compiled.sources().files().isEmpty()) {
+            throw CommandFailure.usageError(
+                    "--lemmas needs the model's source files",
+                    "Package the sources next to the classes.");
+        }
+        return load(ProofAttempt.withProofOnlyClaims(compiled));
     }
 
     /// Loads the model, with its `@ProofOnly` claims if it otherwise lacks one of the named claims.

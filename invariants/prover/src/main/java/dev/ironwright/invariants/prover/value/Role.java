@@ -61,9 +61,9 @@ public record Role(Class<?> stateClass, Term size, Value initializer) {
         if (outcome instanceof Value.Choice choice) {
             return isOneSilentMove(choice.ifTrue()) && isOneSilentMove(choice.ifFalse());
         }
+        // An initializer that throws is left to its own obligation.
         return outcome == Value.Marker.UNDEFINED
-                ? Rejections.areCollected()
-                : outcome instanceof Value.Composite
+                || outcome instanceof Value.Composite
                         && outcome.field(1).elements().isEmpty().isTrue();
     }
 }
