@@ -21,9 +21,9 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25, cache: maven}
-      - name: Install bubblewrap, the sandbox for grading
+      - name: Install bubblewrap, the sandbox for grading, and cvc5, which rechecks proofs
         run: |
-          sudo apt-get update && sudo apt-get install -y bubblewrap
+          sudo apt-get update && sudo apt-get install -y bubblewrap cvc5
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: config/long-tests ${{ matrix.shard }}
   other-tiers:

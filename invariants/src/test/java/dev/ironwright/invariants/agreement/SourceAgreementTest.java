@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -58,9 +59,10 @@ class SourceAgreementTest {
     }
 
     @Tag("long")
-    @Test
-    void loadedModelsMatchReferenceExplorerOnManySeeds() {
-        assertAgreement(Sweeps.range(1_000, 2_000));
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 1_200, 1_400, 1_600, 1_800})
+    void loadedModelsMatchReferenceExplorerOnManySeeds(int first) {
+        assertAgreement(Sweeps.range(first, first + 200));
     }
 
     private void assertAgreement(LongStream seeds) {

@@ -13,6 +13,8 @@ import dev.ironwright.protocols.loader.SourceFile;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Map;
@@ -34,9 +36,10 @@ class SymbolicSourcesTest {
     }
 
     @Tag("long")
-    @Test
-    void symbolicSearchMatchesExplicitSearchOnManyGeneratedSources() {
-        assertSourcesAgree(Sweeps.range(0, 1_000));
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500})
+    void symbolicSearchMatchesExplicitSearchOnManyGeneratedSources(int first) {
+        assertSourcesAgree(Sweeps.range(first, first + 500));
     }
 
     private static void assertSourcesAgree(LongStream seeds) {

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -142,12 +144,13 @@ class RandomSourcesTest {
         assertAgreement(samples(Seeds.of(8), 4));
     }
 
-    /// `-Dtests.sources=N` changes the number of models.
+    /// `-Dtests.sources=N` changes the number of models in all parts together.
     @Tag("long")
-    @Test
-    void searchesAndGeneratedCodeMatchReferenceExplorerOnManySeeds() throws Exception {
-        int count = Integer.getInteger("tests.sources", 1_000);
-        assertAgreement(samples(Seeds.of(0), count));
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void searchesAndGeneratedCodeMatchReferenceExplorerOnManySeeds(int part) throws Exception {
+        int count = Math.ceilDiv(Integer.getInteger("tests.sources", 1_000), 5);
+        assertAgreement(samples(Seeds.of((long) part * count), count));
         assertTrue(totals.containsAll(List.of("holds", "violated")), totals::toString);
         assertTrue(totals.count("implementations") > count / 2, totals::toString);
     }
