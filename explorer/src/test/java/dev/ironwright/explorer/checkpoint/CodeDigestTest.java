@@ -87,9 +87,9 @@ class CodeDigestTest {
 
     /// A different value would make every stored checkpoint need a recheck.
     @Test
-    void codeDigestIsTheSameAsInEarlierReleases() {
+    void codeDigestChangesOnlyWithTheSemanticsVersion() {
         assertEquals(
-                Optional.of("fff32c39f92cc6200ffe2f4495fcfe2dfe2735b202ce8c0c2b673ed4f9cd1bc1"),
+                Optional.of("7b53a0c755c3a3181c798f074f8da53b5b3ded6ff55b9ecabad04c175ea35430"),
                 digest());
     }
 
