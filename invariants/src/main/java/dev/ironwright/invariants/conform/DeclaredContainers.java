@@ -25,16 +25,20 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 import org.pcollections.TreePVector;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
 /// Copies decoded contents into the container type that a model declares. An interface gets the
-/// first listed class that implements it.
+/// first listed type that implements it, which is unmodifiable because it may enter a state.
 final class DeclaredContainers {
 
     private record Factory<C>(Class<?> type, Function<C, Object> copier) {}
@@ -42,7 +46,12 @@ final class DeclaredContainers {
     private static final List<Factory<List<Object>>> COLLECTIONS =
             List.of(
                     new Factory<>(List.class, it -> it),
+                    new Factory<>(
+                            Set.class, it -> Collections.unmodifiableSet(new LinkedHashSet<>(it))),
                     new Factory<>(LinkedHashSet.class, LinkedHashSet::new),
+                    new Factory<>(
+                            NavigableSet.class,
+                            it -> Collections.unmodifiableNavigableSet(new TreeSet<>(it))),
                     new Factory<>(TreeSet.class, TreeSet::new),
                     new Factory<>(ImmutableList.class, ImmutableList::copyOf),
                     new Factory<>(ImmutableSet.class, ImmutableSet::copyOf),
@@ -59,7 +68,12 @@ final class DeclaredContainers {
 
     private static final List<Factory<Map<Object, Object>>> MAPS =
             List.of(
+                    new Factory<>(
+                            Map.class, it -> Collections.unmodifiableMap(new LinkedHashMap<>(it))),
                     new Factory<>(LinkedHashMap.class, LinkedHashMap::new),
+                    new Factory<>(
+                            NavigableMap.class,
+                            it -> Collections.unmodifiableNavigableMap(new TreeMap<>(it))),
                     new Factory<>(TreeMap.class, TreeMap::new),
                     new Factory<>(ImmutableMap.class, ImmutableMap::copyOf),
                     new Factory<>(ImmutableSortedMap.class, ImmutableSortedMap::copyOf),

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,11 +40,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Tests that generated services behave like a single machine under injected faults.
 class SimulatedServicesTest {
 
+    private static final int BATCH_SIZE = 125;
     private static final int CLIENTS = 3;
 
     @TempDir private static Path classes;
@@ -288,23 +291,43 @@ class SimulatedServicesTest {
         var message = failure.getMessage();
         assertTrue(message.contains("no order explains"), message);
         var steps = message.substring(message.lastIndexOf(' ') + 1);
-        var conform = Run.of("conform", steps, "--set", "clients=get x,get x,get x");
+        // The logs name the seeded bug, which allows them. The correct model does not.
+        var withBug = Run.of("conform", steps, "--set", "clients=get x,get x,get x");
+        assertEquals(0, withBug.exit(), () -> withBug.out() + withBug.err());
+        var conform =
+                Run.of("conform", steps, "raft-service", "--set", "clients=get x,get x,get x");
         assertEquals(17, conform.exit(), () -> conform.out() + conform.err());
+    }
+
+    /// Returns the first seed of each batch from 1000 to `end`, exclusive.
+    private static LongStream batchesUntil(long end) {
+        return LongStream.iterate(1000, first -> first < end, first -> first + BATCH_SIZE);
+    }
+
+    static Stream<Arguments> serviceBatches() {
+        return batchesUntil(11_000)
+                .boxed()
+                .flatMap(first -> Stream.of(Service.values()).map(it -> Arguments.of(it, first)));
+    }
+
+    static LongStream membershipBatches() {
+        return batchesUntil(6000);
     }
 
     @Tag("long")
     @ParameterizedTest
-    @EnumSource
-    void servicesAreLinearizableOnThousandsOfSeeds(Service service) {
-        for (long seed = 1000; seed < 11_000; seed++) {
+    @MethodSource("serviceBatches")
+    void servicesAreLinearizableOnThousandsOfSeeds(Service service, long first) {
+        for (long seed = first; seed < first + BATCH_SIZE; seed++) {
             run(service, Seeds.of(seed));
         }
     }
 
     @Tag("long")
-    @Test
-    void raftIsLinearizableDuringMembershipChangesOnThousandsOfSeeds() {
-        for (long seed = 1000; seed < 6000; seed++) {
+    @ParameterizedTest
+    @MethodSource("membershipBatches")
+    void raftIsLinearizableDuringMembershipChangesOnThousandsOfSeeds(long first) {
+        for (long seed = first; seed < first + BATCH_SIZE; seed++) {
             changeMembers(Seeds.of(seed));
         }
     }
