@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
+import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.internal.induct.PacketOrder;
@@ -367,9 +368,12 @@ public record ProofDocument(
             return "Write an invariant that excludes the counterexample, and also name it with"
                     + " --property.";
         }
-        return proofReport.droppedLemmas().isEmpty()
-                ? "Add a lemma that excludes its first state, or try --infer."
-                : "First fix the lemmas that the proof could not use.";
+        if (!proofReport.droppedLemmas().isEmpty()) {
+            return "First fix the lemmas that the proof could not use.";
+        }
+        boolean canInfer = !InductionCheck.candidateInvariantNames(loadedModel.model()).isEmpty();
+        return "Add a lemma that excludes the state before the step"
+                + (canInfer ? ", or try --infer." : ".");
     }
 
     private String describeProof() {
