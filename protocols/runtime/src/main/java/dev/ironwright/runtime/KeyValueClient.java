@@ -23,6 +23,16 @@ public final class KeyValueClient {
 
     private final Client client;
 
+    /// Reports that the service did not execute a request, for example because the store is full.
+    public static final class RejectedException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        /// @param error a Redis error code such as `OOM`, a space, and a message
+        RejectedException(String error) {
+            super(error);
+        }
+    }
+
     /// @param client connected to a key-value service; see [HostCode#keyValueSetting]
     public KeyValueClient(Client client) {
         this.client = client;
@@ -69,6 +79,10 @@ public final class KeyValueClient {
     }
 
     private static boolean keyExisted(byte[] reply) {
+        if (reply.length > 0 && reply[0] == '!') {
+            throw new RejectedException(
+                    new String(reply, 1, reply.length - 1, StandardCharsets.UTF_8));
+        }
         if (reply.length == 0 || (reply[0] != '+' && reply[0] != '-')) {
             throw new IllegalStateException(
                     "the service rejected the request: "

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.KeyValueClient;
+import dev.ironwright.runtime.SessionExpiredException;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,6 +15,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /// Sends a connection's commands to the cluster, one request at a time, and writes the replies.
@@ -23,6 +25,9 @@ final class ClusterRequests {
 
     private static final byte[] TRANSACTION_PREFIX = {(byte) 0xFF, 'T'};
 
+    private static final String UNKNOWN_OUTCOME =
+            "ERR the cluster did not respond, and the command may still take effect; ";
+
     private final Client client;
     private final KeyValueClient store;
     private final boolean supportsTransactions;
@@ -31,6 +36,9 @@ final class ClusterRequests {
     private @Nullable CompletableFuture<?> pendingResponse;
     private long requestBytes;
     private int secondsWaited;
+
+    /// Whether an earlier request has executed a part of the current command.
+    private boolean isPartlyExecuted;
 
     ClusterRequests(
             Client client, boolean supportsTransactions, ReplyWriter replies, Runnable onReply) {
@@ -55,6 +63,7 @@ final class ClusterRequests {
 
     void execute(RedisCommand command) {
         requestBytes = command.sizeInBytes();
+        isPartlyExecuted = false;
         var words = command.words();
         if (!command.isBasic()) {
             executeAtomically(List.of(command), requestBytes, replies::forward);
@@ -76,6 +85,7 @@ final class ClusterRequests {
     void executeAtomically(
             List<RedisCommand> commands, long retainedBytes, Consumer<ByteBuf> onSuccess) {
         assert supportsTransactions;
+        isPartlyExecuted = false;
         requestBytes = retainedBytes;
         await(client.ask(encode(commands)), response -> decode(response, onSuccess));
     }
@@ -103,6 +113,7 @@ final class ClusterRequests {
     }
 
     private void deleteEach(List<byte[]> words, int keyIndex, int deletedCount) {
+        isPartlyExecuted = keyIndex > 1;
         if (keyIndex == words.size()) {
             replies.line(":" + deletedCount);
         } else {
@@ -137,7 +148,7 @@ final class ClusterRequests {
             replies.error(
                     text.startsWith("!")
                             ? text.substring(1)
-                            : "ERR the service rejected the request: " + text);
+                            : UNKNOWN_OUTCOME + "the service rejected the request: " + text);
         }
     }
 
@@ -155,10 +166,22 @@ final class ClusterRequests {
                         replyWriter.accept(result);
                     } else {
                         var cause = Objects.requireNonNullElse(failure.getCause(), failure);
-                        replies.error("ERR " + cause.getMessage());
+                        replies.error(errorFor(cause));
                     }
                     onReply.run();
                 });
+    }
+
+    /// Reports an unknown outcome, unless the failure shows that nothing was executed.
+    private String errorFor(Throwable failure) {
+        var message = String.valueOf(failure.getMessage());
+        return switch (failure) {
+            case SessionExpiredException _ -> "ERR " + message;
+            case KeyValueClient.RejectedException _ when !isPartlyExecuted -> message;
+            case IllegalArgumentException _, RejectedExecutionException _ when !isPartlyExecuted ->
+                    "ERR " + message;
+            default -> UNKNOWN_OUTCOME + message;
+        };
     }
 
     /// Counts one second. Returns true if the request timed out, and an error was written.
@@ -167,9 +190,7 @@ final class ClusterRequests {
             return false;
         }
         cancel();
-        replies.error(
-                "ERR the cluster did not respond, and the command may still take effect; check"
-                        + " that enough servers are running");
+        replies.error(UNKNOWN_OUTCOME + "check that enough servers are running");
         return true;
     }
 

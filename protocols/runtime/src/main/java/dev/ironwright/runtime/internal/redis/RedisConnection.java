@@ -35,6 +35,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     private static final String BEHIND_TIMEOUT =
             "ERR an earlier command timed out, so this one was not executed; send it again";
 
+    private static final String STOPPING =
+            "ERR the server is stopping, so the command was not executed; use another server";
+
     private final Channel channel;
     private final BufferBudget budget;
     private final ReplyWriter replies;
@@ -48,6 +51,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
     private boolean isAwaitingDrain;
     private boolean hasInputEnded;
     private boolean isClosing;
+    private boolean isServerStopping;
 
     /// The buffered commands could overtake one that timed out.
     private boolean isBehindTimeout;
@@ -145,7 +149,19 @@ final class RedisConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    void rejectFurtherCommands() {
+        isServerStopping = true;
+    }
+
+    /// Returns true if every command that has started has been answered.
+    boolean isIdle() {
+        return !cluster.isPending() && unsentBytes() == 0;
+    }
+
     private @Nullable String temporaryError() {
+        if (isServerStopping) {
+            return STOPPING;
+        }
         if (isBehindTimeout) {
             return BEHIND_TIMEOUT;
         }

@@ -161,7 +161,9 @@ public final class SessionPool implements ServerConnections.Listener {
         var endedTrackers = openTrackers();
         endedTrackers.forEach(this::endSession);
         endedTrackers.forEach(openTracker ->
-                openTracker.failRequest(new IllegalStateException("the client is closed")));
+                openTracker.failRequest(
+                        new IllegalStateException(
+                                "the client is closed, and the request may still take effect")));
         connections.retire();
     }
 
