@@ -13,7 +13,8 @@ import java.lang.annotation.Target;
 /// - `boolean isLeader(S state)`
 /// - `Optional<S> rebuild(S initial, Map<HostId, S> survivors, Local at)` returns the state of a
 ///   replacement, or empty if none is safe. The survivors' states are from one moment, after which
-///   they receive nothing that the lost server sent.
+///   they receive nothing that the lost server sent. Without this method, no member can be
+///   replaced, and a backup needs all servers.
 /// - `Set<HostId> members(S state)`, only if the requests `add INDEX` and `remove INDEX` change the
 ///   voting members and return `done`
 /// - `long appliedIndex(S state)`, optionally: the number of applied log entries, to report lag
@@ -23,6 +24,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 public @interface Replicated {
 
-    /// The top-level class of the model that declares the methods.
+    /// The class or interface of the model that declares the methods.
     Class<?> value();
 }

@@ -130,7 +130,11 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
     /// server keeps client sessions to detect duplicates, and these are stored nowhere else.
     private boolean isReplicated(HostName server) {
         return hostCode.toleratesDuplicates()
-                && hostSetup(server).start().replicaView().isPresent();
+                && hostSetup(server)
+                        .start()
+                        .replicaView()
+                        .filter(ReplicaView::canRebuild)
+                        .isPresent();
     }
 
     /// Returns a backup image for every server, in configuration order. The images of lost

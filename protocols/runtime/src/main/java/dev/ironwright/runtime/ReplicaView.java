@@ -26,6 +26,11 @@ public interface ReplicaView {
         return false;
     }
 
+    /// Returns whether the model defines [#rebuild].
+    default boolean canRebuild() {
+        return true;
+    }
+
     /// Computes the state with which this new host can replace one that lost its disk.
     ///
     /// @param survivorViews the other servers, all at the same moment

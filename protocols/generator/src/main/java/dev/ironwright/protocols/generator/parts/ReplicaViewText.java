@@ -31,13 +31,31 @@ final class ReplicaViewText {
                     return @Rules@.isLeader(value());
                 }
             @members@@health@
+            @rebuild@\
+            }\
+            """;
+
+    private static final String REBUILD_METHOD_TEMPLATE =
+            """
                 @Override
                 public Optional<byte[]> rebuild(Map<@runtime@HostName, @runtime@ReplicaView> survivors) {
                     var states = new TreeMap<@HostId@, @State@>();
                     survivors.forEach((name, view) -> states.put(new @HostId@(name.role(), name.index()), ((OperatorView) view).value()));
                     return @Rules@.rebuild(value(), states, at).map(saved -> state(new Saved(@saved@)).get());
                 }
-            }\
+            """;
+
+    private static final String NO_REBUILD_TEMPLATE =
+            """
+                @Override
+                public boolean canRebuild() {
+                    return false;
+                }
+
+                @Override
+                public Optional<byte[]> rebuild(Map<@runtime@HostName, @runtime@ReplicaView> survivors) {
+                    return Optional.empty();
+                }
             """;
 
     private static final String MEMBERS_METHOD_TEMPLATE =
@@ -101,16 +119,23 @@ final class ReplicaViewText {
                 Arrays.stream(replicationRulesClass.getDeclaredMethods())
                         .map(Method::getName)
                         .toList();
-        if (!role.hasFields()
-                || !adapterFile.inboxMessageTypes().isEmpty()
-                || !methodNames.containsAll(List.of("isLeader", "rebuild"))) {
+        if (!role.hasFields() || !methodNames.contains("isLeader")) {
             throw new Ungeneratable(
-                    "@Replicated needs a state record, no ReadInbox actions, and the methods"
-                            + " isLeader and rebuild in "
+                    "@Replicated needs a state record, and the method isLeader in "
+                            + replicationRulesClass.getSimpleName());
+        }
+        boolean canRebuild = methodNames.contains("rebuild");
+        if (canRebuild && !adapterFile.inboxMessageTypes().isEmpty()) {
+            throw new Ungeneratable(
+                    "@Replicated cannot rebuild a host with ReadInbox actions; remove the method"
+                            + " rebuild from "
                             + replicationRulesClass.getSimpleName());
         }
         return Optional.of(
                 REPLICA_VIEW_TEMPLATE
+                        .replace(
+                                "@rebuild@",
+                                canRebuild ? REBUILD_METHOD_TEMPLATE : NO_REBUILD_TEMPLATE)
                         .replace(
                                 "@members@",
                                 methodNames.contains("members") ? MEMBERS_METHOD_TEMPLATE : "")
