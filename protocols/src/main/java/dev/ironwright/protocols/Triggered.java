@@ -5,15 +5,25 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Declares what causes an action during manual exploration. It affects neither the search nor
-/// generated code.
+/// Declares what causes an action in manual exploration and in servers. Searches and proofs
+/// ignore it: they let every action occur at any time.
+///
+/// A server takes a timeout or a periodic action only when its timer expires, unless the action
+/// receives a packet or reads a clock.
 ///
 /// ```java
-/// @Triggered(Trigger.TIMEOUT)
+/// @Triggered(value = Trigger.TIMEOUT, restartedBy = FollowLeader.class)
 /// record StartElection() implements HostAction<Server> { … }
 /// ```
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Triggered {
     Trigger value();
+
+    /// The actions of the same role whose steps restart this action's timer.
+    Class<? extends Action<?>>[] restartedBy() default {};
+
+    /// The period, or the shortest timeout; each timeout is random and below twice this value.
+    /// With 0, the action has no timer. The default is 100 for a period and 1,000 for a timeout.
+    int millis() default -1;
 }

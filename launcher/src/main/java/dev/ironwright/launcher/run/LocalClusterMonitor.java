@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.runtime.ActionTimer;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.ServerProcesses;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,8 @@ public final class LocalClusterMonitor {
     private final Set<HostName> killedServers = new HashSet<>();
     private final BlockingQueue<String> pendingCommands = new LinkedBlockingQueue<>();
     private Optional<LoadGenerator> loadGenerator = Optional.empty();
+    private long longestTimerSeconds;
+    private volatile boolean hasInputEnded;
 
     public LocalClusterMonitor(ServerProcesses servers, Console console) {
         this.servers = servers;
@@ -53,6 +57,11 @@ public final class LocalClusterMonitor {
     /// Queues a command that the user typed. Thread-safe.
     public void submitCommand(String line) {
         pendingCommands.add(line.strip());
+    }
+
+    /// Notes that no further command can be typed. Thread-safe.
+    public void onEndOfInput() {
+        hasInputEnded = true;
     }
 
     /// Shows throughput and latency while a client sends requests.
@@ -74,10 +83,17 @@ public final class LocalClusterMonitor {
         }
     }
 
-    /// Shows the servers' states until they stop changing.
+    /// Shows the servers' states until they stop changing. Servers with timers react to a
+    /// failure, so they keep running for the time limit, or while commands can be typed.
     ///
     /// @param maxTime the time limit, if any
-    public void watchServers(Optional<Duration> maxTime) throws InterruptedException {
+    public void watchServers(List<ActionTimer> timers, Optional<Duration> maxTime)
+            throws InterruptedException {
+        longestTimerSeconds =
+                timers.stream()
+                        .mapToLong(timer -> Math.ceilDiv(2 * timer.millis(), 1000))
+                        .max()
+                        .orElse(0);
         watchServers(maxTime, _ -> Optional.empty());
     }
 
@@ -123,7 +139,11 @@ public final class LocalClusterMonitor {
                 printedStates = statesByServer;
                 screen.showStatusLines(lines);
             }
-            if (statusText.isEmpty() && idleSeconds == IDLE_EXIT_SECONDS) {
+            boolean awaitsFailures =
+                    longestTimerSeconds > 0 && (maxTime.isPresent() || !hasInputEnded);
+            if (statusText.isEmpty()
+                    && !awaitsFailures
+                    && idleSeconds >= IDLE_EXIT_SECONDS + longestTimerSeconds) {
                 screen.printPermanentLine(
                         "Exiting because the servers' states have stopped changing.");
                 return;

@@ -1,5 +1,7 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.config.Durations;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,13 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
 /// The command line of [ClusterCommands]. Methods reject bad input with an
 /// [IllegalArgumentException].
 record ClusterArguments(String command, List<String> operands, Map<String, String> options) {
 
-    private static final Pattern DURATION_PATTERN = Pattern.compile("([1-9]\\d{0,5})(ms|s|m|h)");
     private static final int MAX_CLIENTS = 1024;
 
     static ClusterArguments parse(List<String> arguments) {
@@ -94,15 +94,9 @@ record ClusterArguments(String command, List<String> operands, Map<String, Strin
     }
 
     Duration durationOption(String option, String defaultValue) {
-        var durationMatcher = DURATION_PATTERN.matcher(options.getOrDefault(option, defaultValue));
-        require(durationMatcher.matches(), option + " must be a time such as 500ms, 10s, 5m or 1h");
-        long amount = Long.parseLong(durationMatcher.group(1));
-        return switch (durationMatcher.group(2)) {
-            case "ms" -> Duration.ofMillis(amount);
-            case "s" -> Duration.ofSeconds(amount);
-            case "m" -> Duration.ofMinutes(amount);
-            default -> Duration.ofHours(amount);
-        };
+        var duration = Durations.parse(options.getOrDefault(option, defaultValue));
+        require(duration.isPresent(), option + " must be a time such as 500ms, 10s, 5m or 1h");
+        return duration.orElseThrow();
     }
 
     /// Reads the operands from this index on as names or indexes of servers.

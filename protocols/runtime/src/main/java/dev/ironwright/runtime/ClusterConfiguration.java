@@ -3,8 +3,10 @@ package dev.ironwright.runtime;
 import dev.ironwright.runtime.internal.config.ClusterConfigReader;
 import dev.ironwright.runtime.internal.config.ConfigurationFile;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +37,8 @@ import java.util.TreeMap;
 /// @param status the first server's status port; the others use consecutive ports
 /// @param log the directory for each server's [StepLog]; empty to disable step logging
 /// @param redis the first server's Redis port; the others use consecutive ports
+/// @param healthAddress a further address on which the status port serves health and metrics
+/// @param timers the durations that replace the defaults of [HostCode#timers], by action
 public record ClusterConfiguration(
         String protocol,
         String name,
@@ -46,11 +50,43 @@ public record ClusterConfiguration(
         boolean udp,
         Optional<Integer> status,
         Optional<Path> log,
-        Optional<Integer> redis) {
+        Optional<Integer> redis,
+        Optional<InetAddress> healthAddress,
+        Map<String, Duration> timers) {
 
     public ClusterConfiguration {
         hosts = Collections.unmodifiableMap(new LinkedHashMap<>(hosts));
         parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
+        timers = Map.copyOf(timers);
+    }
+
+    /// Creates a configuration with default timers, whose status port is on loopback only.
+    public ClusterConfiguration(
+            String protocol,
+            String name,
+            Map<HostName, InetSocketAddress> hosts,
+            Map<String, String> parameters,
+            Optional<Path> data,
+            Optional<Certificates> tls,
+            boolean open,
+            boolean udp,
+            Optional<Integer> status,
+            Optional<Path> log,
+            Optional<Integer> redis) {
+        this(
+                protocol,
+                name,
+                hosts,
+                parameters,
+                data,
+                tls,
+                open,
+                udp,
+                status,
+                log,
+                redis,
+                Optional.empty(),
+                Map.of());
     }
 
     /// Creates a configuration without Redis listeners.

@@ -3,6 +3,7 @@ package dev.ironwright.runtime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// One node of a protocol, as a deterministic state machine that performs no I/O.
@@ -36,6 +37,16 @@ public interface Host {
     /// @param nowMillis the time in Unix milliseconds
     /// @return true if the state changed or a message was sent
     boolean act(long nowMillis);
+
+    /// Like [#act(long)], but omits the actions whose timers have not expired.
+    ///
+    /// @param isExpired for each action that has a timer, whether the timer has expired
+    default boolean act(long nowMillis, Map<String, Boolean> isExpired) {
+        return act(nowMillis);
+    }
+
+    /// Reports the name of the action of each later step. A host without timers may ignore this.
+    default void reportActionsTo(Consumer<String> listener) {}
 
     /// Removes and returns the outgoing messages, in send order.
     List<Sent> drain();

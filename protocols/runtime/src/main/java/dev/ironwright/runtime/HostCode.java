@@ -48,6 +48,11 @@ public interface HostCode {
         return Map.of();
     }
 
+    /// Returns the timers of all roles, with their default durations.
+    default List<ActionTimer> timers() {
+        return List.of();
+    }
+
     /// Returns whether the protocol remains correct when packets are lost.
     boolean toleratesLoss();
 

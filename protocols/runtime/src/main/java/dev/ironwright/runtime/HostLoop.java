@@ -14,6 +14,7 @@ import dev.ironwright.runtime.internal.host.RetransmissionTimeout;
 import dev.ironwright.runtime.internal.host.RetryFilter;
 import dev.ironwright.runtime.internal.host.SessionExpiry;
 import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.host.Timers;
 import dev.ironwright.runtime.internal.session.SessionHost;
 
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,6 +88,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         retryFilter = new RetryFilter(this::hasUnsentReply);
         sessionExpiry = new SessionExpiry(host, transport);
         hostTurn = new HostActionRunner(host, setup.code(), options, counters);
+        startTimers(Map.of());
         for (var peer : host.peers()) {
             if (peer != host.selfPeer()) {
                 var handshake = new Handshake(host, peer, journal.incarnation(), options);
@@ -123,6 +126,16 @@ public final class HostLoop implements Transport.Listener, Closeable {
         var host = new DurableHost(setup);
         journal.replay(host.journalReplayer());
         return new HostLoop(setup, host, options, journal, transport, counters);
+    }
+
+    /// Starts the timers, with these durations in place of the defaults.
+    void startTimers(Map<String, Duration> durations) {
+        var timers =
+                host.setup().code().timers().stream()
+                        .map(timer -> timer.configuredBy(durations))
+                        .toList();
+        long seed = journal.incarnation() + host.timeMillis + host.peers().indexOf(host.selfPeer());
+        host.startTimers(new Timers(timers, seed), hostTurn::onStep);
     }
 
     @Override

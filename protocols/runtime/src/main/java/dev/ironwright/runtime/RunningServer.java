@@ -3,6 +3,7 @@ package dev.ironwright.runtime;
 import dev.ironwright.runtime.disk.DiskJournal;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.disk.NoJournal;
+import dev.ironwright.runtime.internal.config.StoreQuota;
 import dev.ironwright.runtime.internal.redis.RedisListener;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
@@ -46,6 +47,7 @@ public final class RunningServer implements AutoCloseable {
             throws IOException {
         transport = resources.transport;
         this.hostLoop = hostLoop;
+        hostLoop.startTimers(configuration.timers());
         status = new ServerStatus(setup, configuration, transport, hostLoop, resources.counters);
         stepLog = openStepLog(setup, configuration);
         statusPage = openStatusPage(setup, configuration);
@@ -64,6 +66,7 @@ public final class RunningServer implements AutoCloseable {
             stepLog.ifPresent(StepLog::close);
             throw e;
         }
+        redisListener.ifPresent(status::include);
         var adminService =
                 new AdminService(
                         configuration,
@@ -119,7 +122,10 @@ public final class RunningServer implements AutoCloseable {
                             hostCode,
                             serverName,
                             configuration.servers(),
-                            configuration.parameters());
+                            StoreQuota.resolve(
+                                    hostCode,
+                                    configuration.parameters(),
+                                    Runtime.getRuntime().maxMemory()));
             if (configuration.data().isPresent()) {
                 var folder = configuration.data().get().resolve(serverName.toString());
                 startupDescription =
@@ -172,7 +178,11 @@ public final class RunningServer implements AutoCloseable {
         }
         var title = "%s of %s".formatted(setup.self(), setup.code().protocol());
         return Optional.of(
-                StatusPage.open(configuration.statusPort(setup.self()), title, this::statusFields));
+                StatusPage.open(
+                        configuration.statusPort(setup.self()),
+                        configuration.healthAddress(),
+                        title,
+                        this::statusFields));
     }
 
     /// Returns the address on which the server listens.
@@ -203,8 +213,8 @@ public final class RunningServer implements AutoCloseable {
     /// @throws IOException if the journal or snapshot cannot be written
     @Override
     public void close() throws IOException {
-        redisListener.ifPresent(RedisListener::close);
         statusPage.ifPresent(StatusPage::close);
+        redisListener.ifPresent(RedisListener::close);
         try {
             transport.stop();
             hostLoop.close();

@@ -1,10 +1,12 @@
 package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.Counters.Count;
+import dev.ironwright.runtime.internal.redis.RedisListener;
 
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// Collects a server's state and statistics for the status page and metrics.
@@ -17,6 +19,7 @@ final class ServerStatus {
     private final Counters counters;
     private final HealthMonitor healthMonitor;
     private final long startNanos = System.nanoTime();
+    private volatile Optional<RedisListener> redisListener = Optional.empty();
 
     ServerStatus(
             HostSetup setup,
@@ -30,6 +33,10 @@ final class ServerStatus {
         this.hostLoop = hostLoop;
         this.counters = counters;
         healthMonitor = new HealthMonitor(setup, transport, hostLoop, counters);
+    }
+
+    void include(RedisListener listener) {
+        redisListener = Optional.of(listener);
     }
 
     /// Returns the current status. Must be called on the host's thread.
@@ -50,10 +57,12 @@ final class ServerStatus {
         status.put("queuedBytes", queuedBytesByPeer);
         status.put("process", ProcessUse.now());
         status.put("state", hostLoop.host().fields());
-        status.put("network", transport.status());
+        var network = transport.status();
+        redisListener.ifPresent(it -> network.put("redisConnections", it.connectionCount()));
+        status.put("network", network);
         status.put("counters", counterValues());
         status.put("journalMicros", journalLatencyStats());
-        status.put("parameters", configuration.parameters());
+        status.put("parameters", setup.parameters());
         return status;
     }
 

@@ -12,15 +12,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
-/// Serves a server's status, health and metrics over HTTP on loopback.
+/// Serves a server's status, health and metrics over HTTP. The status includes stored data,
+/// so it is served on loopback only.
 public final class StatusPage implements AutoCloseable {
 
     private static final int HTTP_OK = 200;
@@ -34,6 +38,7 @@ public final class StatusPage implements AutoCloseable {
 
     private static final List<String> PATHS =
             List.of("/", "/status.json", "/metrics", "/health", "/health/live");
+    private static final List<String> PUBLIC_PATHS = List.of("/metrics", "/health", "/health/live");
     private static final Set<String> HEALTH_KEYS =
             Set.of("host", "live", "serving", "problem", "leader", "lag", "peers");
 
@@ -58,13 +63,14 @@ public final class StatusPage implements AutoCloseable {
             <h1>TITLE</h1>
             """;
 
-    private final HttpServer server;
+    private final List<HttpServer> servers = new ArrayList<>();
+    private final boolean hasPublicAddress;
     private final String title;
     private final Callable<Map<String, Object>> statusSupplier;
 
     private StatusPage(
-            HttpServer server, String title, Callable<Map<String, Object>> statusSupplier) {
-        this.server = server;
+            boolean hasPublicAddress, String title, Callable<Map<String, Object>> statusSupplier) {
+        this.hasPublicAddress = hasPublicAddress;
         this.title = title;
         this.statusSupplier = statusSupplier;
     }
@@ -76,16 +82,33 @@ public final class StatusPage implements AutoCloseable {
     public static StatusPage open(
             int port, String title, Callable<Map<String, Object>> statusSupplier)
             throws IOException {
+        return open(port, Optional.empty(), title, statusSupplier);
+    }
+
+    /// @param publicAddress a further address, or the wildcard, for health and metrics
+    static StatusPage open(
+            int port,
+            Optional<InetAddress> publicAddress,
+            String title,
+            Callable<Map<String, Object>> statusSupplier)
+            throws IOException {
+        var page = new StatusPage(publicAddress.isPresent(), title, statusSupplier);
+        var addresses = new LinkedHashSet<InetAddress>();
+        publicAddress.ifPresent(addresses::add);
+        if (publicAddress.filter(InetAddress::isAnyLocalAddress).isEmpty()) {
+            addresses.add(InetAddress.getLoopbackAddress());
+        }
         try {
-            var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-            var page =
-                    new StatusPage(
-                            HttpServer.create(address, MAX_EXCHANGES), title, statusSupplier);
-            page.server.createContext("/", page::handleRequest);
-            page.server.setExecutor(new ExchangeExecutor(MAX_EXCHANGES, EXCHANGE_TIME_LIMIT));
-            page.server.start();
+            for (var address : addresses) {
+                var server = HttpServer.create(new InetSocketAddress(address, port), MAX_EXCHANGES);
+                page.servers.add(server);
+                server.createContext("/", page::handleRequest);
+                server.setExecutor(new ExchangeExecutor(MAX_EXCHANGES, EXCHANGE_TIME_LIMIT));
+                server.start();
+            }
             return page;
         } catch (IOException e) {
+            page.close();
             throw new IOException(
                     "cannot open the status page on port %d: %s; choose another status port"
                             .formatted(port, e.getMessage()),
@@ -95,13 +118,26 @@ public final class StatusPage implements AutoCloseable {
 
     /// Returns the bound port.
     public int port() {
-        return server.getAddress().getPort();
+        return servers.getLast().getAddress().getPort();
     }
 
     private void handleRequest(HttpExchange exchange) throws IOException {
         try (exchange) {
             var hostHeader = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
-            if (!LOOPBACK_HOST_NAMES.contains(hostHeader.replaceFirst(":\\d+$", ""))) {
+            boolean isPublic =
+                    hasPublicAddress && PUBLIC_PATHS.contains(exchange.getRequestURI().getPath());
+            boolean isLocal =
+                    exchange.getLocalAddress()
+                            .getAddress()
+                            .equals(InetAddress.getLoopbackAddress());
+            if (!isPublic && !isLocal) {
+                sendResponse(
+                        exchange,
+                        HTTP_FORBIDDEN,
+                        "text/plain",
+                        "this address serves only " + String.join(", ", PUBLIC_PATHS) + "\n");
+            } else if (!isPublic
+                    && !LOOPBACK_HOST_NAMES.contains(hostHeader.replaceFirst(":\\d+$", ""))) {
                 sendResponse(
                         exchange,
                         HTTP_FORBIDDEN,
@@ -217,6 +253,6 @@ public final class StatusPage implements AutoCloseable {
 
     @Override
     public void close() {
-        server.stop(0);
+        servers.forEach(server -> server.stop(0));
     }
 }

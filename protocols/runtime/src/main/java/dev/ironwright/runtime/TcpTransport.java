@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
+import dev.ironwright.runtime.internal.net.ConnectionLimits;
 import dev.ironwright.runtime.internal.net.ConnectionRegistry;
 import dev.ironwright.runtime.internal.net.Dialer;
 import dev.ironwright.runtime.internal.net.Endpoint;
@@ -42,7 +43,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     static final int MAX_CLIENT_FRAME_BYTES = 1 << 24;
     private static final int SEND_QUEUE_BYTES = 1 << 26;
     private static final int TOTAL_REPLY_BYTES = 1 << 28;
-    private static final int MAX_CONNECTIONS = 10_000;
+
     private static final int IDLE_TICK_MILLIS = 10;
 
     /// Further client connections use the I/O thread. For a few, the handoff only adds latency.
@@ -152,7 +153,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
 
     private Connection accept(Channel channel) {
         var connection = new Connection(channel, new ConnectionHandler(null), TOTAL_REPLY_BYTES);
-        if (endpoint.connectionCount() >= MAX_CONNECTIONS) {
+        if (endpoint.connectionCount() >= ConnectionLimits.HOST_PORT) {
             connection.close(CloseReason.TOO_MANY, "there are too many connections");
         }
         return connection;
@@ -163,7 +164,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private void scheduleTurn() {
         if (!isTurnScheduled) {
             isTurnScheduled = true;
-            endpoint.loop().execute(this::startTurn);
+            endpoint.loop().execute(this::startScheduledTurn);
         }
     }
 
@@ -174,8 +175,14 @@ public final class TcpTransport implements Transport, AutoCloseable {
         hasRunSinceTick = false;
     }
 
-    private void startTurn() {
+    /// Only this turn may schedule a successor. Otherwise each timer and disk write would add
+    /// a chain of turns to a busy host, until no other task ran.
+    private void startScheduledTurn() {
         isTurnScheduled = false;
+        startTurn();
+    }
+
+    private void startTurn() {
         hasRunSinceTick = true;
         withRunner(this::runTurn);
     }
@@ -186,7 +193,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
             isTurnScheduled = true;
             // Scheduling the task, instead of executing it, lets pending network I/O run
             // first.
-            var _ = endpoint.loop().schedule(this::startTurn, 0, TimeUnit.NANOSECONDS);
+            var _ = endpoint.loop().schedule(this::startScheduledTurn, 0, TimeUnit.NANOSECONDS);
         } else if (delayMillis > 0 && delayMillis < IDLE_TICK_MILLIS && !isTimerSet) {
             isTimerSet = true;
             var _ =

@@ -92,7 +92,7 @@ interface HostActions {
     }
 
     /// A host retransmits its unacknowledged messages every `resendEvery` rounds.
-    @Triggered(Trigger.TIMEOUT)
+    @Triggered(value = Trigger.TIMEOUT, millis = 0)
     record NoReceive(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {

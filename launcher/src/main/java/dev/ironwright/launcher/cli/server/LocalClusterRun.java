@@ -111,7 +111,8 @@ record LocalClusterRun(
                         clientRequest(parsedOptions),
                         parsedOptions.durationValue("--for"));
             } else {
-                cluster.watchServers(parsedOptions.durationValue("--for"));
+                cluster.watchServers(
+                        generatedServers.code().timers(), parsedOptions.durationValue("--for"));
             }
         } catch (InterruptedException _) {
             return ExitCode.INTERRUPTED;
@@ -126,6 +127,7 @@ record LocalClusterRun(
     private void readCommands(LocalClusterMonitor cluster) {
         var in = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8));
         in.lines().forEach(cluster::submitCommand);
+        cluster.onEndOfInput();
     }
 
     /// Returns the number of servers to start for each role of the model. Throws a
@@ -156,8 +158,8 @@ record LocalClusterRun(
         return serverCountsByRole;
     }
 
-    /// Validates the parameters once, before any server starts.
-    private static void checkParameters(
+    /// Validates the parameters and warns of busy actions, before any server starts.
+    private void checkParameters(
             HostCode hostCode,
             Map<String, Integer> serverCountsByRole,
             Map<String, String> parameters) {
@@ -169,6 +171,7 @@ record LocalClusterRun(
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         }
+        RunCommand.warnOfBusyActions(hostCode, servers, parameters, console);
     }
 
     private List<String> headerLines(Map<String, Integer> serverCountsByRole, Path workFolder) {

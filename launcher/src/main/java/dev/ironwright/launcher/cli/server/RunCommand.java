@@ -1,6 +1,7 @@
 package dev.ironwright.launcher.cli.server;
 
 import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -18,6 +19,7 @@ import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.Server;
+import dev.ironwright.runtime.simulation.BusyActions;
 
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -119,7 +121,7 @@ public final class RunCommand implements Command {
         }
         try {
             return parsedOptions.hasOption("--replica") || parsedOptions.hasOption("--config")
-                    ? runReplica(parsedOptions, generatedServers.code())
+                    ? runReplica(parsedOptions, generatedServers.code(), console)
                     : new LocalClusterRun(parsedOptions, loadedModel, generatedServers, console)
                             .run();
         } catch (BadConfigurationException e) {
@@ -128,7 +130,8 @@ public final class RunCommand implements Command {
     }
 
     /// Runs the server selected by `--replica` in this process, until the process exits.
-    private static ExitCode runReplica(ParsedOptions parsedOptions, HostCode hostCode)
+    private static ExitCode runReplica(
+            ParsedOptions parsedOptions, HostCode hostCode, Console console)
             throws BadConfigurationException {
         rejectOptions(
                 parsedOptions,
@@ -170,9 +173,19 @@ public final class RunCommand implements Command {
                         .orElseThrow(() ->
                                 OptionException.invalidValue(
                                         "--replica", replicaNameOrIndex, "one of " + servers));
+        warnOfBusyActions(hostCode, servers, configuration.parameters(), console);
         InterruptHandler.onFirstInterrupt(() -> new Thread(() -> System.exit(0), "exit").start());
         Server.main(hostCode, new String[] {"--host", server.toString(), "--config", configFile});
         return ExitCode.OK;
+    }
+
+    static void warnOfBusyActions(
+            HostCode code,
+            List<HostName> servers,
+            Map<String, String> parameters,
+            Console console) {
+        BusyActions.warning(code, servers, parameters)
+                .ifPresent(text -> console.printErr(LineWrapper.wrap("Warning: " + text, "")));
     }
 
     private static void rejectOptions(

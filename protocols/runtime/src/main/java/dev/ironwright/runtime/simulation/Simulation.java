@@ -92,6 +92,7 @@ public final class Simulation {
 
     private void failOnUnexpectedWarning(String warning) {
         if (warning.startsWith("paused:")
+                || warning.startsWith("busy:")
                 || (expectsOtherClusterPeer && warning.contains("another cluster"))) {
             return;
         }

@@ -187,7 +187,7 @@ final class HostCard extends VBox {
             card.host().map(this::createTimeoutButton).ifPresent(buttonPane.getChildren()::add);
         }
         steps.stream()
-                .filter(it -> it.enabledStep().trigger() == Trigger.MANUAL)
+                .filter(it -> it.enabledStep().hasOwnButton())
                 .collect(
                         Collectors.groupingBy(
                                 HostCard::actionName, LinkedHashMap::new, Collectors.toList()))

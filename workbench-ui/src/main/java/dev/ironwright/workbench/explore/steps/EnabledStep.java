@@ -8,22 +8,16 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.intervention.PacketRefusal;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
-import dev.ironwright.protocols.ReadInbox;
-import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.Trigger;
-import dev.ironwright.protocols.Triggered;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// An enabled step of a manual exploration.
 ///
 /// @param outOfBounds whether the execution is outside the checked bounds after this step
 public record EnabledStep(Trace.Transition transition, boolean outOfBounds) {
-    private static final Pattern TIMEOUT_NAME_PATTERN = Pattern.compile("timeout|timesout|expire");
 
     /// Returns the host that acts, crashes, restarts or whose clock ticks.
     public Optional<HostId> actingHost() {
@@ -39,28 +33,16 @@ public record EnabledStep(Trace.Transition transition, boolean outOfBounds) {
     /// Returns what causes the step.
     public Trigger trigger() {
         return switch (transition.step()) {
-            case Step.Taken it -> trigger(it.action().getClass());
-            case Step.Shared it -> trigger(it.action().getClass());
+            case Step.Taken it -> Trigger.of(it.action().getClass());
+            case Step.Shared it -> Trigger.of(it.action().getClass());
             case Step.Tick _ -> Trigger.TIMEOUT;
             case Step.Environmental _ -> Trigger.MANUAL;
         };
     }
 
-    /// Returns what causes the actions of a class.
-    public static Trigger trigger(Class<?> actionClass) {
-        var triggerAnnotation = actionClass.getAnnotation(Triggered.class);
-        if (triggerAnnotation != null) {
-            return triggerAnnotation.value();
-        }
-        if (Receive.class.isAssignableFrom(actionClass)
-                || ReadInbox.class.isAssignableFrom(actionClass)) {
-            return Trigger.AUTOMATIC;
-        }
-        return TIMEOUT_NAME_PATTERN
-                        .matcher(actionClass.getSimpleName().toLowerCase(Locale.ROOT))
-                        .find()
-                ? Trigger.TIMEOUT
-                : Trigger.MANUAL;
+    /// Returns true if the user takes the step with a button that is named after its action.
+    public boolean hasOwnButton() {
+        return trigger() == Trigger.MANUAL || trigger() == Trigger.PERIODIC;
     }
 
     /// Returns the packet that the step receives individually, rather than in an inbox.

@@ -86,7 +86,7 @@ public interface StepScheduler {
     static StepScheduler forPlayback(RandomGenerator random) {
         return availableSteps -> {
             if (availableSteps.instance().model().actions().stream()
-                    .anyMatch(it -> EnabledStep.trigger(it.record()) == Trigger.AUTOMATIC)) {
+                    .anyMatch(it -> Trigger.of(it.record()) == Trigger.AUTOMATIC)) {
                 return untilQuiescent().chooseNextStep(availableSteps);
             }
             var candidateSteps = availableSteps.stateChangingSteps().toList();

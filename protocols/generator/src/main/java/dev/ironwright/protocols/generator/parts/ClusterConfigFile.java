@@ -23,6 +23,17 @@ final class ClusterConfigFile {
         lines.add("");
         lines.add("# Each server stores its persistent state in a subfolder of this folder.");
         lines.add("data = data");
+        lines.add("");
+        lines.add("# The first server's port for its status page, /health and /metrics.");
+        lines.add("# status = 7500");
+        for (var timer : TimersText.timersOf(instance)) {
+            lines.add("");
+            lines.add(
+                    timer.isRandomized()
+                            ? "# Each timeout is random, between this time and twice this time."
+                            : "# The action repeats at this interval.");
+            lines.add("# timer.%s = %sms".formatted(timer.action(), timer.millis()));
+        }
         return String.join("\n", lines) + "\n";
     }
 

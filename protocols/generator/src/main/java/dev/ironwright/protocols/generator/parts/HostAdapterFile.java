@@ -312,7 +312,11 @@ record HostAdapterFile(
                         .map(messageType ->
                                 "received.inbox(%s.class)"
                                         .formatted(codecExpressions().shortClassName(messageType)));
-        return actionCallGenerator().callForAllValues(action, actionTypeOf(action), inboxArgument);
+        var calls =
+                actionCallGenerator().callForAllValues(action, actionTypeOf(action), inboxArgument);
+        // Every action is guarded, so that a journal can be replayed after timers have changed.
+        return "if (isDue(\"%s\")) %s"
+                .formatted(actionTypeOf(action).name(), Indent.braced(List.of(calls)));
     }
 
     private String accessorMethods() {

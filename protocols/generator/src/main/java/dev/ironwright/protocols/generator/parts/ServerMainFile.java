@@ -41,6 +41,7 @@ record ServerMainFile(
                     Map.entry("Optional", "java.util.Optional"),
                     Map.entry("TreeMap", "java.util.TreeMap"),
                     Map.entry("TreeSet", "java.util.TreeSet"),
+                    Map.entry("ActionTimer", RUNTIME_PACKAGE_PREFIX + "ActionTimer"),
                     Map.entry("ClientSession", RUNTIME_PACKAGE_PREFIX + "ClientSession"),
                     Map.entry("Host", RUNTIME_PACKAGE_PREFIX + "Host"),
                     Map.entry("HostCode", RUNTIME_PACKAGE_PREFIX + "HostCode"),
@@ -69,6 +70,8 @@ record ServerMainFile(
                 """
                         .formatted(runtimeClassName("Server"), className(layout)));
         memberTexts.add(metadataMethods());
+        TimersText.methodCode(instance, runtimeClassName("ActionTimer"))
+                .ifPresent(memberTexts::add);
         memberTexts.add(ParameterMethodsText.methodsCode(layout.modelSource().model().bounds()));
         Optional.ofNullable(
                         layout.modelSource().model().type().getAnnotation(KeyValueService.class))

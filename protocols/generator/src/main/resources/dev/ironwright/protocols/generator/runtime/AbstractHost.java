@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -55,6 +56,11 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     private boolean moved;
     private boolean repeated;
 
+    /// For each action that has a timer, whether the timer has expired in this round.
+    private Map<String, Boolean> timers = Map.of();
+
+    private Consumer<String> actionListener = _ -> {};
+
     /// Notified of every step, unless null.
     private StepListener listener;
 
@@ -82,8 +88,8 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     /// The bounds of the protocol.
     protected abstract Object bounds();
 
-    /// Calls every action that needs no packet, for all parameter values, and passes each
-    /// result to [#tried].
+    /// Calls every action that needs no packet and [is due][#isDue], for all parameter values,
+    /// and passes each result to [#tried].
     protected abstract void tryAll();
 
     /// Returns the current persistent state.
@@ -140,7 +146,18 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     }
 
     @Override
+    public final void reportActionsTo(Consumer<String> actionListener) {
+        this.actionListener = actionListener;
+    }
+
+    @Override
     public final boolean act(long at) {
+        return act(at, Map.of());
+    }
+
+    @Override
+    public final boolean act(long at, Map<String, Boolean> isExpired) {
+        timers = isExpired;
         now = at;
         moved = false;
         repeated = false;
@@ -154,19 +171,26 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
         return moved;
     }
 
+    /// Returns false if the action must wait for its timer.
+    protected final boolean isDue(String action) {
+        return timers.isEmpty() || timers.getOrDefault(action, true);
+    }
+
     /// Handles the result of a polled action. An action that sends without changing the state
-    /// is a retransmission, and is rate-limited.
+    /// is a retransmission, and is rate-limited unless it has a timer.
     ///
     /// @param parameters the action's parameters in declaration order, without the bounds
     protected final void tried(String action, Step step, Object... parameters) {
         if (step.wasTaken()) {
             var next = saved();
             var changes = StateChange.isBetween(last, next);
-            if (changes || out.size() > sent && now >= quietUntil) {
+            var hasTimer = timers.containsKey(action);
+            if (changes || out.size() > sent && (hasTimer || now >= quietUntil)) {
+                actionListener.accept(action);
                 tell(action, parameters, next);
                 last = next;
                 moved = true;
-                repeated |= !changes;
+                repeated |= !changes && !hasTimer;
             } else {
                 out.cut(sent);
                 choice.seed(seed);
@@ -178,11 +202,15 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
 
     /// Handles the result of a receive action, and returns true if it consumed the packet.
     protected final boolean took(String action, Step step, Object... parameters) {
-        if (step.wasTaken() && listener != null) {
+        if (!step.wasTaken()) {
+            return false;
+        }
+        actionListener.accept(action);
+        if (listener != null) {
             tell(action, parameters, saved());
             received = null;
         }
-        return step.wasTaken();
+        return true;
     }
 
     private void tell(String action, Object[] parameters, S next) {

@@ -1,5 +1,6 @@
 package dev.ironwright.runtime.internal.config;
 
+import dev.ironwright.runtime.ActionTimer;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.ClusterConfiguration.Certificates;
@@ -7,7 +8,9 @@ import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.internal.config.ConfigurationFile.Entry;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,6 +24,7 @@ public final class ClusterConfigReader {
 
     private static final String HOST_KEY_PREFIX = "host.";
     private static final String PARAMETER_KEY_PREFIX = "set.";
+    private static final String TIMER_KEY_PREFIX = "timer.";
     private static final List<String> KNOWN_KEYS =
             List.of(
                     "cluster",
@@ -43,6 +47,7 @@ public final class ClusterConfigReader {
     private final HostCode hostCode;
     private final Map<HostName, InetSocketAddress> hostAddresses = new HashMap<>();
     private final Map<String, String> parameters;
+    private final Map<String, Duration> timers = new HashMap<>();
 
     public ClusterConfigReader(ConfigurationFile file, HostCode hostCode) {
         this.file = file;
@@ -80,7 +85,9 @@ public final class ClusterConfigReader {
                 usesUdp,
                 firstStatusPort,
                 file.readPath("log"),
-                readRedisPort());
+                readRedisPort(),
+                readHealthAddress(),
+                timers);
     }
 
     private void readEntry(String key, Entry entry) throws BadConfigurationException {
@@ -95,6 +102,8 @@ public final class ClusterConfigReader {
                         parameterName,
                         hostCode.parameters().keySet());
             }
+        } else if (key.startsWith(TIMER_KEY_PREFIX)) {
+            addTimer(key.substring(TIMER_KEY_PREFIX.length()), entry);
         } else if (!KNOWN_KEYS.contains(key)) {
             throw file.unknownWordError(entry.lineNumber(), "key", key, knownKeys());
         }
@@ -106,7 +115,41 @@ public final class ClusterConfigReader {
         hostCode.parameters()
                 .keySet()
                 .forEach(parameterName -> knownKeys.add(PARAMETER_KEY_PREFIX + parameterName));
+        hostCode.timers().forEach(timer -> knownKeys.add(TIMER_KEY_PREFIX + timer.action()));
         return knownKeys;
+    }
+
+    private void addTimer(String action, Entry entry) throws BadConfigurationException {
+        var actions = hostCode.timers().stream().map(ActionTimer::action).toList();
+        if (actions.isEmpty()) {
+            throw file.error(entry.lineNumber(), "this protocol has no timers; remove this line");
+        }
+        if (!actions.contains(action)) {
+            throw file.unknownWordError(entry.lineNumber(), "timer", action, actions);
+        }
+        var duration = Durations.parse(entry.value());
+        if (duration.isEmpty()) {
+            throw file.error(
+                    entry.lineNumber(),
+                    "expected a positive whole number and a unit, as in 300ms or 2s, but found "
+                            + entry.value());
+        }
+        timers.put(action, duration.get());
+    }
+
+    private Optional<InetAddress> readHealthAddress() throws BadConfigurationException {
+        var entry = file.entry("status").filter(it -> it.value().contains(":"));
+        if (entry.isEmpty()) {
+            return Optional.empty();
+        }
+        var address = parseAddress(entry.get());
+        if (address.isUnresolved()) {
+            throw file.error(
+                    entry.get().lineNumber(),
+                    "cannot resolve %s; use an address of this machine, or 0.0.0.0 for all"
+                            .formatted(address.getHostString()));
+        }
+        return Optional.of(address.getAddress());
     }
 
     private void addHost(String hostName, Entry entry) throws BadConfigurationException {
@@ -233,12 +276,13 @@ public final class ClusterConfigReader {
         if (entry.isEmpty()) {
             return Optional.empty();
         }
-        var portText = entry.get().value();
+        var value = entry.get().value();
+        var portText = key.equals("status") ? value.substring(value.lastIndexOf(':') + 1) : value;
         if (!PORT_PATTERN.matcher(portText).matches()
                 || Integer.parseInt(portText) + hostAddresses.size() > MAX_PORT) {
             throw file.error(
                     entry.get().lineNumber(),
-                    "expected a port number, but found %s = %s".formatted(key, portText));
+                    "expected a port number, but found %s = %s".formatted(key, value));
         }
         return Optional.of(Integer.valueOf(portText));
     }

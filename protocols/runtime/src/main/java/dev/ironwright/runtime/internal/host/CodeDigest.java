@@ -9,6 +9,7 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.instruction.BranchInstruction;
@@ -38,6 +39,7 @@ import java.lang.reflect.AccessFlag;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -64,14 +66,17 @@ public final class CodeDigest {
                     "dev/ironwright/runtime/");
 
     /// These declare parameters, which are compared separately, contain the digest itself, or
-    /// configure only the Redis listener.
+    /// configure only the Redis listener or the timers, whose expiries are journaled.
     private static final Set<String> EXCLUDED_ROOT_METHODS =
             Set.of(
                     "<clinit>",
                     "tuningParameters",
+                    "timers",
                     "canonicalParameter",
                     "compatibleCodeDigests",
                     "supportsKeyValueTransactions");
+
+    private static final int TIMER_GUARD_LENGTH = 4;
 
     private static final ClassValue<String> DIGESTS_BY_CLASS =
             new ClassValue<>() {
@@ -162,9 +167,41 @@ public final class CodeDigest {
                                 memberDescriptions.add(
                                         qualifiedMethodName
                                                 + method.methodType().stringValue()
-                                                + formatBytecode(code.elementList())));
+                                                + formatBytecode(
+                                                        withoutTimerGuards(
+                                                                methodName, code.elementList()))));
             }
         }
+    }
+
+    /// Removes each `if (isDue("Action"))` of a generated host, which earlier releases lack.
+    /// The condition is always true while one of their journals is replayed.
+    private static List<CodeElement> withoutTimerGuards(String methodName, List<CodeElement> code) {
+        if (!methodName.equals("tryAll")) {
+            return code;
+        }
+        var remaining = new ArrayList<CodeElement>();
+        for (var element : code) {
+            remaining.add(element);
+            var tail =
+                    remaining.subList(
+                            Math.max(0, remaining.size() - TIMER_GUARD_LENGTH), remaining.size());
+            if (isTimerGuard(tail)) {
+                tail.clear();
+            }
+        }
+        return remaining;
+    }
+
+    private static boolean isTimerGuard(List<CodeElement> code) {
+        return code.size() == TIMER_GUARD_LENGTH
+                && code.get(0) instanceof LoadInstruction load
+                && load.slot() == 0
+                && code.get(1) instanceof ConstantInstruction
+                && code.get(2) instanceof InvokeInstruction call
+                && call.name().equalsString("isDue")
+                && code.get(3) instanceof BranchInstruction branch
+                && branch.opcode() == Opcode.IFEQ;
     }
 
     private static String formatBytecode(List<CodeElement> codeElements) {

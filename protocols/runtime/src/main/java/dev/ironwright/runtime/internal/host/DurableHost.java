@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// A host and the runtime state that must survive a restart: deferred packets, unacknowledged
@@ -29,6 +30,7 @@ public final class DurableHost {
     private final JournalBuffer journalBuffer = new JournalBuffer();
     private List<Host.Sent> clientReplies = new ArrayList<>();
     private long oversizedMessageCount;
+    private Timers timers = new Timers(List.of(), 0);
 
     /// Whether running the host's actions might let it accept a packet that it just skipped.
     private boolean mayHaveEnabledActions;
@@ -126,7 +128,9 @@ public final class DurableHost {
             return Reception.SKIPPED;
         }
         var reception = host.receive(source, message, timeMillis);
-        if (reception == Reception.SKIPPED && mayHaveEnabledActions && runActionRound()) {
+        if (reception == Reception.SKIPPED
+                && mayHaveEnabledActions
+                && runActionRound(timers.noneExpired())) {
             // A host that handles one request at a time may now be ready for the next.
             reception = host.receive(source, message, timeMillis);
         }
@@ -175,11 +179,27 @@ public final class DurableHost {
         deferredPackets.remove(deferredIndex);
     }
 
-    /// Runs one round of the actions that need no packet.
+    /// Starts the timers. Call it after recovery, which takes their expiries from the journal.
+    ///
+    /// @param actionListener receives the action of each step
+    public void startTimers(Timers newTimers, Consumer<String> actionListener) {
+        timers = newTimers;
+        host.reportActionsTo(actionListener.andThen(newTimers::onStep));
+    }
+
+    /// Runs one round of the actions that need no packet and do not wait for a timer. Returns
+    /// true if another round may take a step.
     boolean runActionRound() {
-        boolean tookStep = host.act(timeMillis);
-        if (tookStep) {
+        var isExpired = timers.poll(timeMillis);
+        return runActionRound(isExpired) || isExpired.containsValue(true);
+    }
+
+    boolean runActionRound(Map<String, Boolean> isExpired) {
+        boolean tookStep = host.act(timeMillis, isExpired);
+        if (tookStep && isExpired.isEmpty()) {
             journalBuffer.addActionRound(timeMillis);
+        } else if (tookStep) {
+            journalBuffer.addTimedRound(timeMillis, isExpired);
         }
         mayHaveEnabledActions = tookStep;
         return tookStep;

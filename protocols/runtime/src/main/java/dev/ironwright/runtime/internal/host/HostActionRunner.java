@@ -9,6 +9,8 @@ import dev.ironwright.runtime.HostStoppedException;
 import dev.ironwright.runtime.LoopOptions;
 
 import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Runs a host until it is idle: delivers self-addressed messages, runs enabled actions and
 /// retries deferred packets.
@@ -30,6 +32,7 @@ public final class HostActionRunner {
     private final LoopOptions options;
     private final Counters counters;
     private int consecutiveBusyTurns;
+    private final Set<String> busyActions = new TreeSet<>();
 
     public HostActionRunner(
             DurableHost host, HostCode hostCode, LoopOptions options, Counters counters) {
@@ -37,6 +40,13 @@ public final class HostActionRunner {
         this.hostCode = hostCode;
         this.options = options;
         this.counters = counters;
+    }
+
+    /// Notes the action of a step, to name it if the host never becomes idle.
+    public void onStep(String action) {
+        if (consecutiveBusyTurns == MAX_BUSY_TURNS - 1) {
+            busyActions.add(action);
+        }
     }
 
     /// Runs rounds until the host is idle or the round limit is reached.
@@ -52,12 +62,19 @@ public final class HostActionRunner {
             madeProgress |= retryDeferred(hasStateChanged || madeProgress);
             if (!madeProgress) {
                 consecutiveBusyTurns = 0;
+                busyActions.clear();
                 return false;
             }
             hasStateChanged = false;
         }
         host.routeOutput(); // A frame accounts for all messages of its steps.
         consecutiveBusyTurns++;
+        if (consecutiveBusyTurns == MAX_BUSY_TURNS && !busyActions.isEmpty()) {
+            options.reports()
+                    .accept(
+                            "busy: these actions run without pause: "
+                                    + String.join(", ", busyActions));
+        }
         return !host.selfPeer().outbox.isEmpty() || consecutiveBusyTurns < MAX_BUSY_TURNS;
     }
 

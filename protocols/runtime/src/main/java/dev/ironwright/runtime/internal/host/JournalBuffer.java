@@ -3,6 +3,8 @@ package dev.ironwright.runtime.internal.host;
 import dev.ironwright.runtime.internal.io.ByteWriter;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.zip.CRC32C;
 
 /// Buffers a host's journal records until they are written. [JournalRecordType] defines the format.
@@ -50,6 +52,13 @@ public final class JournalBuffer {
         } else {
             pendingActionRounds++;
         }
+    }
+
+    void addTimedRound(long nowMillis, Map<String, Boolean> isExpired) {
+        var out =
+                appendRecord(JournalRecordType.TIMED_ROUND, nowMillis).putVarLong(isExpired.size());
+        isExpired.forEach((action, expired) ->
+                out.putBytes(action.getBytes(StandardCharsets.UTF_8)).put(expired ? 1 : 0));
     }
 
     public boolean isEmpty() {

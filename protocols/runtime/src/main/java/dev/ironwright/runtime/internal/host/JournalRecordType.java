@@ -41,6 +41,8 @@ enum JournalRecordType {
     SENT(15),
     /// Server, number: the newest message to it replaces all from this number on.
     SUPERSEDED(16),
+    /// Count, then each timer's action and 1 if it expired: one round of actions with timers.
+    TIMED_ROUND(17),
     /// 4 bytes: the digest of the messages sent during this frame.
     OUTPUT_DIGEST(30),
     /// 4 bytes: the digest of the host's state.

@@ -7,6 +7,8 @@ import dev.ironwright.runtime.internal.io.ByteReader;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -109,6 +111,7 @@ final class JournalReplayer implements Journal.Replay {
                     requireEqual(Reception.TAKEN, durableHost.retryDeferred(in.readVarInt()));
             case DEFERRED_DROPPED -> durableHost.dropDeferred(in.readVarInt());
             case ACTION_ROUNDS -> replayActionRounds(in.readVarLong());
+            case TIMED_ROUND -> replayTimedRound(in);
             case INCARNATION_LEARNED -> durableHost.recordIncarnation(readPeer(in), in.readLong());
             case ADMITTED -> durableHost.admitIncarnation(readPeer(in), in.readLong());
             case ACKNOWLEDGED -> durableHost.acknowledge(readPeer(in), in.readVarLong());
@@ -145,8 +148,17 @@ final class JournalReplayer implements Journal.Replay {
 
     private void replayActionRounds(long roundCount) throws IOException {
         for (long i = 0; i < roundCount; i++) {
-            requireEqual(true, durableHost.runActionRound());
+            requireEqual(true, durableHost.runActionRound(Map.of()));
         }
+    }
+
+    private void replayTimedRound(ByteReader in) throws IOException {
+        var isExpired = new LinkedHashMap<String, Boolean>();
+        for (int remaining = in.readVarInt(); remaining > 0; remaining--) {
+            isExpired.put(
+                    new String(in.readBytes(), StandardCharsets.UTF_8), in.readUnsignedByte() != 0);
+        }
+        requireEqual(true, durableHost.runActionRound(isExpired));
     }
 
     private Peer readPeer(ByteReader in) throws IOException {

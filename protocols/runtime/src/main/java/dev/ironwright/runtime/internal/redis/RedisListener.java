@@ -4,6 +4,7 @@ import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.internal.net.ConnectionLimits;
 import dev.ironwright.runtime.internal.net.Tls;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
@@ -15,9 +16,10 @@ import io.netty.handler.ssl.SslHandler;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -29,14 +31,15 @@ import javax.net.ssl.SSLException;
 public final class RedisListener implements AutoCloseable {
 
     private static final int CLIENT_SESSION_COUNT = 256;
-    private static final int MAX_CONNECTIONS = 10_000;
+    private static final int DRAIN_SECONDS = 3;
+    private static final int DRAIN_POLL_MILLIS = 10;
 
     /// Generous, because many clients send a whole pipeline before they read any reply.
     private static final WriteBufferWaterMark WRITE_WATER_MARK =
             new WriteBufferWaterMark(1 << 25, 1 << 26);
 
     private final Client client;
-    private final Set<RedisConnection> connections = new HashSet<>();
+    private final Set<RedisConnection> connections = ConcurrentHashMap.newKeySet();
     private final BufferBudget budget =
             new BufferBudget(Math.clamp(Runtime.getRuntime().maxMemory() / 4, 1 << 25, 1 << 28));
     private final boolean supportsTransactions;
@@ -68,7 +71,7 @@ public final class RedisListener implements AutoCloseable {
                             address,
                             channel -> {
                                 logFailedHandshake(channel, warningSink);
-                                return listener.newConnectionHandler(channel);
+                                return listener.newConnectionHandler(channel, warningSink);
                             });
             ServerLog.info(warningSink, "accepts Redis clients on port " + boundAddress.getPort());
         } catch (IOException e) {
@@ -95,7 +98,7 @@ public final class RedisListener implements AutoCloseable {
         }
     }
 
-    private ChannelHandler newConnectionHandler(Channel channel) {
+    private ChannelHandler newConnectionHandler(Channel channel, Consumer<String> warningSink) {
         channel.config()
                 .setWriteBufferWaterMark(WRITE_WATER_MARK)
                 .setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
@@ -103,7 +106,10 @@ public final class RedisListener implements AutoCloseable {
         var connection = new RedisConnection(channel, client, supportsTransactions, budget);
         connections.add(connection);
         channel.closeFuture().addListener(_ -> connections.remove(connection));
-        if (connections.size() > MAX_CONNECTIONS) {
+        if (connections.size() > ConnectionLimits.REDIS_PORT) {
+            warningSink.accept(
+                    "Redis connection rejected: the limit is %s connections. Close idle ones, or raise ulimit -n"
+                            .formatted(ConnectionLimits.REDIS_PORT));
             var _ = channel.close();
         }
         return connection;
@@ -113,8 +119,29 @@ public final class RedisListener implements AutoCloseable {
         List.copyOf(connections).forEach(RedisConnection::tick);
     }
 
+    /// Returns the number of open connections. Thread-safe.
+    public int connectionCount() {
+        return connections.size();
+    }
+
+    private void drain(CompletableFuture<Boolean> drained) {
+        connections.forEach(RedisConnection::rejectFurtherCommands);
+        if (connections.stream().allMatch(RedisConnection::isIdle)) {
+            drained.complete(true);
+        }
+    }
+
+    /// Waits briefly for the replies to the commands in flight, then closes all connections.
     @Override
     public void close() {
+        var loop = client.endpoint().loop();
+        if (!loop.isShuttingDown()) {
+            var drained = new CompletableFuture<Boolean>();
+            var _ =
+                    loop.scheduleWithFixedDelay(
+                            () -> drain(drained), 0, DRAIN_POLL_MILLIS, TimeUnit.MILLISECONDS);
+            drained.completeOnTimeout(false, DRAIN_SECONDS, TimeUnit.SECONDS).join();
+        }
         client.close();
     }
 }

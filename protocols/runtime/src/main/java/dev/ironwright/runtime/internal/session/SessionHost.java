@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Adds client sessions to a host: exactly-once delivery where needed, and the end of a session.
@@ -232,8 +233,18 @@ public final class SessionHost implements Host {
     }
 
     @Override
+    public void reportActionsTo(Consumer<String> actionListener) {
+        innerHost.reportActionsTo(actionListener);
+    }
+
+    @Override
     public boolean act(long nowMillis) {
-        boolean tookStep = innerHost.act(nowMillis);
+        return act(nowMillis, Map.of());
+    }
+
+    @Override
+    public boolean act(long nowMillis, Map<String, Boolean> isExpired) {
+        boolean tookStep = innerHost.act(nowMillis, isExpired);
         collectOutput();
         return tookStep;
     }

@@ -69,7 +69,14 @@ public final class PrometheusFormatter {
 
     private void addNetworkMetrics(Map<String, Object> status) {
         var networkSection = statusSection(status, "network");
-        addMetric("ironwright_clients", "Open client connections.", networkSection.get("clients"));
+        addMetric(
+                "ironwright_clients",
+                "Open connections of Java clients and Redis listeners.",
+                networkSection.get("clients"));
+        addMetric(
+                "ironwright_redis_connections",
+                "Open Redis connections.",
+                networkSection.get("redisConnections"));
         var closedConnectionsMetric =
                 appendMetricFamily(
                         "ironwright_connections_closed_total", "counter", "Closed connections.");

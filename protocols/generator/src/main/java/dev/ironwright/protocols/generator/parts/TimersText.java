@@ -1,0 +1,111 @@
+package dev.ironwright.protocols.generator.parts;
+
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Now;
+import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.Trigger;
+import dev.ironwright.protocols.Triggered;
+import dev.ironwright.protocols.generator.source.Escapes;
+import dev.ironwright.protocols.generator.source.Ungeneratable;
+import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.model.Records;
+import dev.ironwright.runtime.ActionTimer;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Writes the server method that reports the timers of [Triggered] actions to the runtime.
+final class TimersText {
+
+    private static final int TIMEOUT_MILLIS = 1000;
+    private static final int PERIOD_MILLIS = 100;
+
+    private TimersText() {}
+
+    /// Returns the timers of the actions that servers take.
+    static List<ActionTimer> timersOf(Instance instance) {
+        var model = instance.model();
+        return model.actions().stream()
+                .filter(action ->
+                        !model.isOfSearch(action) && !instance.setup().isOutside(action.state()))
+                .flatMap(action -> timerOf(action, model).stream())
+                .toList();
+    }
+
+    private static Optional<ActionTimer> timerOf(ActionType action, Model model) {
+        var annotation = action.record().getAnnotation(Triggered.class);
+        int millis = annotation == null ? -1 : annotation.millis();
+        List<Class<?>> restarting =
+                annotation == null ? List.of() : List.of(annotation.restartedBy());
+        if (millis == 0 || !canHaveTimer(action)) {
+            if (millis > 0 || !restarting.isEmpty()) {
+                throw new Ungeneratable(
+                        action.name()
+                                + " has no timer to configure; use millis and restartedBy only on a"
+                                + " TIMEOUT or PERIODIC action that receives no packet and reads no"
+                                + " clock");
+            }
+            return Optional.empty();
+        }
+        for (var type : restarting) {
+            if (model.actions().stream()
+                    .noneMatch(it -> it.record() == type && it.state() == action.state())) {
+                throw new Ungeneratable(
+                        "%s cannot restart the timer of %s; name an action of the same role"
+                                .formatted(type.getSimpleName(), action.name()));
+            }
+        }
+        boolean isTimeout = Trigger.of(action.record()) == Trigger.TIMEOUT;
+        int defaultMillis = isTimeout ? TIMEOUT_MILLIS : PERIOD_MILLIS;
+        var restartedBy = restarting.stream().map(Class::getSimpleName).toList();
+        return Optional.of(
+                new ActionTimer(
+                        action.name(),
+                        millis < 0 ? defaultMillis : millis,
+                        isTimeout,
+                        restartedBy));
+    }
+
+    private static boolean canHaveTimer(ActionType action) {
+        var trigger = Trigger.of(action.record());
+        boolean readsClock =
+                Records.components(action.record()).stream()
+                        .anyMatch(it ->
+                                it.getType() == Clock.class || it.isAnnotationPresent(Now.class));
+        return (trigger == Trigger.TIMEOUT || trigger == Trigger.PERIODIC)
+                && !readsClock
+                && !Receive.class.isAssignableFrom(action.record());
+    }
+
+    /// @param className the name of [ActionTimer] in the generated file
+    static Optional<String> methodCode(Instance instance, String className) {
+        var timers =
+                timersOf(instance).stream()
+                        .map(timer -> constructorCall(timer, className))
+                        .toList();
+        if (timers.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                """
+                @Override
+                public List<%s> timers() {
+                    return List.of(%s);
+                }\
+                """
+                        .formatted(className, String.join(", ", timers)));
+    }
+
+    private static String constructorCall(ActionTimer timer, String className) {
+        var restartedBy = timer.restartedBy().stream().map(Escapes::literal).toList();
+        return "new %s(%s, %s, %s, List.of(%s))"
+                .formatted(
+                        className,
+                        Escapes.literal(timer.action()),
+                        timer.millis(),
+                        timer.isRandomized(),
+                        String.join(", ", restartedBy));
+    }
+}
