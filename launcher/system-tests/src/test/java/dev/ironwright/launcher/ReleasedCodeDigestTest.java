@@ -59,7 +59,10 @@ class ReleasedCodeDigestTest {
     @CsvSource({
         "iron-rsl, e7d63a37603bcf96",
         "iron-kv, c385d1dfd6adf2c5",
-        "raft-service, 1447248e3a23c9d8"
+        "raft-service, 1447248e3a23c9d8",
+        "iron-rsl, d0a7c612e958c472",
+        "iron-kv, 8522bdc9b2fdfe47",
+        "raft-service, 12231cebd0ee7d5e"
     })
     void builtInServiceIsDeclaredCompatibleWithItsReleasedCode(
             String service, String releasedDigest) {

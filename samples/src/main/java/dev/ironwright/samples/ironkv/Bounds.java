@@ -42,6 +42,7 @@ import java.util.stream.IntStream;
 /// @param underWay the maximum number of packets in flight to a host on a lossy network
 /// @param callers the number of clients that route requests as running clients do
 /// @param outage whether each caller may lose contact with one host
+/// @param maxStoreBytes the quota of the key-value store; 0 for none, -1 to derive it from the heap
 public record Bounds(
         @Default("2") @Range(min = 1, max = 5) int hosts,
         @Default("1") @Range(min = 0, max = 3) int clients,
@@ -66,7 +67,9 @@ public record Bounds(
         @Default("false") boolean lossy,
         @Default("2") @Range(min = 1, max = 9) int underWay,
         @Default("0") @Range(min = 0, max = 3) int callers,
-        @Default("false") boolean outage) {
+        @Default("false") boolean outage,
+        @Default("0") @Running(value = "-1", before = "0") @Range(min = -1) @Tuning
+                long maxStoreBytes) {
 
     /// @throws IllegalArgumentException when the keys are not in order, or the bounds conflict
     public Bounds {

@@ -3,6 +3,7 @@ package dev.ironwright.samples.ironkv;
 import com.google.common.primitives.Ints;
 
 import dev.ironwright.protocols.Added;
+import dev.ironwright.protocols.KeyValueTable;
 
 import org.pcollections.TreePMap;
 
@@ -26,7 +27,7 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
 
     public Hashtable {
         values = PersistentMaps.copyOf(values);
-        strings = PersistentMaps.copyOf(strings);
+        strings = KeyValueTable.copyOf(strings);
     }
 
     /// Creates a table of numbers.
@@ -55,9 +56,12 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
         var numericValue = value.flatMap(Hashtable::number);
         var table = numericKey.isPresent() ? set(numericKey.get(), numericValue) : this;
         if (numericKey.isPresent() && numericValue.isPresent()) return table;
-        var map = PersistentMaps.copyOf(strings);
-        return new Hashtable(
-                table.values(), value.isPresent() ? map.plus(key, value.get()) : map.minus(key));
+        return new Hashtable(table.values(), KeyValueTable.with(strings, key, value));
+    }
+
+    /// Returns the size that counts towards the quota.
+    long bytes() {
+        return KeyValueTable.ENTRY_BYTES * values.size() + KeyValueTable.sizeOf(strings);
     }
 
     /// Returns false if delegating this table could exceed the transport's limits and lose it.
@@ -81,7 +85,7 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
 
     /// The table in which the key has this value, or none.
     public Hashtable set(int key, Optional<Integer> value) {
-        var rest = PersistentMaps.copyOf(strings).minus(Integer.toString(key));
+        var rest = KeyValueTable.with(strings, Integer.toString(key), Optional.empty());
         return new Hashtable(numbersWith(key, value).values(), rest);
     }
 

@@ -14,7 +14,9 @@ import dev.ironwright.protocols.Setup;
 /// two, and a request to the wrong host is redirected. Messages are numbered, acknowledged and
 /// retransmitted, because the network may lose, duplicate, delay and reorder packets.
 @KeyValueService(transactions = true)
-@CompatibleCode(current = "8522bdc9b2fdfe47", earlier = "c385d1dfd6adf2c5")
+@CompatibleCode(
+        current = "e99de6e519d5f7ed",
+        earlier = {"c385d1dfd6adf2c5", "8522bdc9b2fdfe47"})
 public final class IronKv
         implements Protocol<Bounds>,
                 HostActions,

@@ -1,6 +1,7 @@
 package dev.ironwright.samples.ironkv;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.KeyValueQuota;
 import dev.ironwright.protocols.KeyValueTransaction;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
@@ -115,6 +116,10 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
     /// Returns the possible transitions: apply the change and reply, or ignore the request.
     /// Ignoring is the only option once the sequence numbers are exhausted.
     private List<Outcome.Move<Host>> answer(Host changed, KvMessage answer) {
+        var quota = new KeyValueQuota(bounds.maxStoreBytes());
+        if (quota.maxBytes() > 0 && !quota.allows(self.h().bytes(), changed.h().bytes())) {
+            return answer(self, new TransactionReply(quota.rejection()));
+        }
         var sending = changed.sd().send(in.source(), answer, bounds.maxSeqno());
         if (sending.isEmpty()) return List.of(ignore());
         var answered = sent(changed, in.source(), sending.get());

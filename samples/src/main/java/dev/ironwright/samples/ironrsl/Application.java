@@ -1,6 +1,8 @@
 package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.KeyValueQuota;
+import dev.ironwright.protocols.KeyValueTable;
 import dev.ironwright.protocols.KeyValueTransaction;
 import dev.ironwright.protocols.SessionTable;
 
@@ -73,35 +75,38 @@ public enum Application {
     public record KeyValue(Map<String, String> values) implements State {
 
         public KeyValue {
-            values = Persistent.copyOf(values);
+            values = KeyValueTable.copyOf(values);
         }
 
         @Override
-        public Handled handle(String request) {
+        public Handled handle(String logged) {
+            var quota = KeyValueQuota.attachedTo(logged);
+            var handled = execute(KeyValueQuota.detachFrom(logged));
+            return quota.allows(values, ((KeyValue) handled.state()).values())
+                    ? handled
+                    : new Handled(this, quota.rejection());
+        }
+
+        private Handled execute(String request) {
             var binary = KeyValueTransaction.parse(request);
             if (binary.isPresent()) return execute(binary.get());
             int equals = request.indexOf('=');
             var key = equals < 0 ? request : request.substring(0, equals);
             var reply = Optional.ofNullable(values.get(key)).orElse("nothing");
             if (equals < 0) return new Handled(this, reply);
-            var next = Persistent.copyOf(values).plus(key, request.substring(equals + 1));
+            var next = KeyValueTable.with(values, key, Optional.of(request.substring(equals + 1)));
             return new Handled(new KeyValue(next), reply);
         }
 
         private Handled execute(KeyValueTransaction transaction) {
             var result = transaction.execute(values);
-            var next = Persistent.copyOf(values);
-            for (var update : result.updates()) {
-                next =
-                        update.value().isPresent()
-                                ? next.plus(update.key(), update.value().get())
-                                : next.minus(update.key());
-            }
+            var next = KeyValueTable.with(values, result.updates());
             return new Handled(new KeyValue(next), result.reply());
         }
 
         @Override
-        public boolean isRead(String request) {
+        public boolean isRead(String logged) {
+            var request = KeyValueQuota.detachFrom(logged);
             var binary = KeyValueTransaction.parse(request);
             return binary.isPresent() ? !binary.get().writes() : request.indexOf('=') < 0;
         }

@@ -18,7 +18,9 @@ import java.util.stream.LongStream;
 /// as it stands in the Ironclad repository of 2023, with IronFleet's names.
 @KeyValueService(when = "application=key_value", transactions = true)
 @Replicated(Replacement.class)
-@CompatibleCode(current = "d0a7c612e958c472", earlier = "e7d63a37603bcf96")
+@CompatibleCode(
+        current = "9b0c7d777f7940d6",
+        earlier = {"e7d63a37603bcf96", "d0a7c612e958c472"})
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
                 SchedulerActions,

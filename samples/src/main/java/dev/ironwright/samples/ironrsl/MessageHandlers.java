@@ -36,7 +36,8 @@ public interface MessageHandlers {
 
         private Outcome<Replica> process(Replica self, Packet<MessageRequest> in) {
             var message = in.message();
-            var request = new Request(in.source(), message.seqno(), message.request());
+            var request =
+                    new Request(in.source(), message.seqno(), parameters.logged(message.request()));
             if (message.request().length() > parameters.maxRequestSize()) {
                 return skip("is too long");
             }

@@ -2,6 +2,7 @@ package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Exploring;
+import dev.ironwright.protocols.KeyValueQuota;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Range;
 import dev.ironwright.protocols.Running;
@@ -35,6 +36,7 @@ import java.util.function.Supplier;
 /// @param maxQueueBytes the size of pending requests at which new ones are ignored; 0 for none
 /// @param catchesUpQuietly whether a lagging replica sends one state request at a time, and does
 ///   not suspect the leader because of requests that others have executed
+/// @param maxStoreBytes the quota of the key-value store; 0 for none, -1 to derive it from the heap
 public record Parameters(
         @Default("free") Scheduling scheduler,
         @Default("counter") Application application,
@@ -59,7 +61,9 @@ public record Parameters(
         @Default("0") @Running(value = "33554432", before = "0") @Range(min = 0) @Tuning
                 int maxQueueBytes,
         @Default("false") @Running(value = "true", before = "false") @Tuning
-                boolean catchesUpQuietly) {
+                boolean catchesUpQuietly,
+        @Default("0") @Running(value = "-1", before = "0") @Range(min = -1) @Tuning
+                long maxStoreBytes) {
 
     public Parameters {
         if (maxIntegerVal <= maxLogLength) {
@@ -72,6 +76,13 @@ public record Parameters(
     /// Runs an action if the scheduler allows it.
     Outcome<Replica> turn(int action, Replica self, Supplier<Outcome<Replica>> step) {
         return scheduler.turn(action, self, step);
+    }
+
+    /// Returns the text that the log holds for a client's request.
+    String logged(String request) {
+        return application == Application.KEY_VALUE
+                ? new KeyValueQuota(maxStoreBytes).attachTo(request)
+                : request;
     }
 
     /// Saturating addition: IronFleet's UpperBoundedAddition.

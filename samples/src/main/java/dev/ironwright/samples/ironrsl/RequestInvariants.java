@@ -69,7 +69,8 @@ public interface RequestInvariants {
     }
 
     private static boolean wasSent(Request request, Packets<MessageRequest> sent) {
-        var message = new MessageRequest(request.seqno(), request.request());
+        var message =
+                new MessageRequest(request.seqno(), KeyValueQuota.detachFrom(request.request()));
         return sent.stream()
                 .anyMatch(packet ->
                         packet.source().equals(request.client())

@@ -61,7 +61,9 @@ public interface RslRefinement {
         }
 
         private boolean wasSent(Request request) {
-            var message = new MessageRequest(request.seqno(), request.request());
+            var message =
+                    new MessageRequest(
+                            request.seqno(), KeyValueQuota.detachFrom(request.request()));
             return sent.stream()
                     .anyMatch(packet ->
                             packet.source().equals(request.client())

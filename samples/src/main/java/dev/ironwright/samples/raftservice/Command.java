@@ -3,6 +3,7 @@ package dev.ironwright.samples.raftservice;
 import com.google.common.base.Splitter;
 
 import dev.ironwright.protocols.KeyValueRequest;
+import dev.ironwright.protocols.KeyValueTable;
 import dev.ironwright.protocols.KeyValueTransaction;
 
 import java.util.Map;
@@ -70,7 +71,7 @@ public sealed interface Command {
         return switch (this) {
             case Put(var key, var value) ->
                     new Done(
-                            Store.persistent(values).plus(key, value),
+                            KeyValueTable.with(values, key, Optional.of(value)),
                             values.getOrDefault(key, ""));
             case Get(var key) -> new Done(values, values.getOrDefault(key, ""));
             case Binary(var request) ->
@@ -86,20 +87,12 @@ public sealed interface Command {
 
     private static Done executeTransaction(String request, Map<String, String> values) {
         var result = KeyValueTransaction.parse(request).orElseThrow().execute(values);
-        var next = Store.persistent(values);
-        for (var update : result.updates()) {
-            next =
-                    update.value().isPresent()
-                            ? next.plus(update.key(), update.value().get())
-                            : next.minus(update.key());
-        }
-        return new Done(next, result.reply());
+        return new Done(KeyValueTable.with(values, result.updates()), result.reply());
     }
 
     private static Map<String, String> after(KeyValueRequest request, Map<String, String> values) {
         if (!request.writes()) return values;
-        if (request.value().isEmpty()) return Store.persistent(values).minus(request.key());
-        return Store.persistent(values).plus(request.key(), request.value().get());
+        return KeyValueTable.with(values, request.key(), request.value());
     }
 
     /// Returns the command of a pending read, which stores a text key or a whole binary request.

@@ -16,6 +16,7 @@ import dev.ironwright.protocols.*;
 /// @param bufferBytes the size limit of applied entries, of uncommitted ones and of pending reads
 /// @param catchUpTimeout how long a follower waits for missing entries, in milliseconds
 /// @param legacy whether to behave as releases without this parameter, to replay their journals
+/// @param maxStoreBytes the quota of the key-value store; 0 for none, -1 to derive it from the heap
 public record Parameters(
         @Default("2") @Running("3") @Range(min = 1, max = 9) int members,
         @Default("0") @Running("1000") @Range(min = 0, max = 3_600_000) @Tuning
@@ -30,7 +31,9 @@ public record Parameters(
                 @Range(min = 0, max = 3_600_000)
                 @Tuning
                 long catchUpTimeout,
-        @Default("false") @Running(value = "false", before = "true") @Tuning boolean legacy) {
+        @Default("false") @Running(value = "false", before = "true") @Tuning boolean legacy,
+        @Default("0") @Running(value = "-1", before = "0") @Range(min = -1) @Tuning
+                long maxStoreBytes) {
 
     /// Returns the server's election timeout, staggered by index to avoid split votes.
     long patience(Local at) {

@@ -43,11 +43,9 @@ public interface Requests {
             var members = changed(self.log().configuration().members(), command, at);
             if (members.isPresent()) return change(self, in, members.get(), at);
             if (SizeLimits.isLogFull(self, parameters)) return skip("too much is uncommitted");
+            var text = new KeyValueQuota(parameters.maxStoreBytes()).attachTo(request.command());
             return Leading.append(
-                    self,
-                    new Entry.Execute(in.source(), request.number(), request.command()),
-                    at,
-                    parameters);
+                    self, new Entry.Execute(in.source(), request.number(), text), at, parameters);
         }
 
         /// Handles a retry: repeats the stored reply if the request has already been applied.

@@ -1,6 +1,8 @@
 package dev.ironwright.samples.raftservice;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.KeyValueQuota;
+import dev.ironwright.protocols.KeyValueTable;
 import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.samples.raftservice.RaftMessage.Reply;
 
@@ -20,7 +22,7 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
     public record Session(long number, String result) {}
 
     public Store {
-        values = persistent(values);
+        values = KeyValueTable.copyOf(values);
         sessions = persistent(sessions);
     }
 
@@ -61,7 +63,7 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
         }
         var done =
                 asked instanceof Entry.Execute execute
-                        ? Command.of(execute.text()).execute(values)
+                        ? executeWithinQuota(execute.text())
                         : new Command.Done(values, "done");
         var session = new Session(asked.number(), done.result());
         var next = persistent(sessions).plus(asked.client(), session);
@@ -71,6 +73,14 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
             next = next.plus(client, new Session(number, SessionTable.discardedReply(number)));
         }
         return new Store(applied + 1, done.values(), next);
+    }
+
+    private Command.Done executeWithinQuota(String logged) {
+        var quota = KeyValueQuota.attachedTo(logged);
+        var done = Command.of(KeyValueQuota.detachFrom(logged)).execute(values);
+        return quota.allows(values, done.values())
+                ? done
+                : new Command.Done(values, quota.rejection());
     }
 
     private static SessionTable<Session> table(Map<HostId, Session> sessions) {

@@ -26,6 +26,8 @@ public final class SharedSources {
                     "KeyValueRequest",
                     "KeyValueTransaction",
                     "KeyValueCommands",
+                    "KeyValueQuota",
+                    "KeyValueTable",
                     "SessionTable",
                     "Network",
                     "Values");
