@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.Variant;
@@ -43,7 +44,7 @@ class FrontEndAgreementTest {
                     thrown -> {
                         throw new AssertionError(thrown);
                     });
-    private final BackgroundAnalyses samples = new BackgroundAnalyses(threads);
+    private final BackgroundAnalyses samples = new BackgroundAnalyses(threads, (_, _) -> {});
 
     @ParameterizedTest
     @CsvSource({
@@ -108,6 +109,7 @@ class FrontEndAgreementTest {
         samples.codeExport()
                 .start(
                         subject(modelName),
+                        ClaimEvidence.NONE,
                         new CodeGeneration.OutputOptions(window, false, false, ""));
         assertAgrees(
                 samples.codeGeneration().reportLinesProperty().get(),

@@ -1,7 +1,6 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Plan;
-import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -22,6 +21,7 @@ import javafx.beans.value.ObservableBooleanValue;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Starts claim checks, induction checks and proofs of the open model, saving edits first.
@@ -156,7 +156,10 @@ public final class ClaimActions {
         var inference = claimsPage.inference();
         if (inference.stateProperty().get()
                 instanceof InferenceViewModel.State.Finished(var subject, _)) {
-            insert(inference.selectedLemmas(), subject, inference::showError);
+            insert(
+                    it -> it.sourceWithLemmas(inference.selectedLemmas()),
+                    subject,
+                    inference::showError);
         }
     }
 
@@ -164,12 +167,17 @@ public final class ClaimActions {
     public void insertProofLemmas() {
         var proof = claimsPage.proof();
         if (proof.stateProperty().get() instanceof ProofViewModel.State.Finished(var subject, _)) {
-            insert(proof.selectedLemmas(), subject, proof::showError);
+            insert(
+                    it -> it.sourceWithProofOnlyLemmas(proof.selectedLemmas()),
+                    subject,
+                    proof::showError);
         }
     }
 
     private void insert(
-            List<InferredLemma> lemmas, ConfiguredModel subject, Consumer<String> showError) {
+            Function<LemmaInserter, SourceFile> insertion,
+            ConfiguredModel subject,
+            Consumer<String> showError) {
         var insertionPoint = LemmaInserter.of(subject.loadedModel()).orElseThrow();
         var originalSource = insertionPoint.protocolSpan().file();
         var openFile =
@@ -196,9 +204,7 @@ public final class ClaimActions {
                         editedSource,
                         insertionPoint.protocolSpan().firstLine(),
                         insertionPoint.protocolSpan().lastLine());
-        openFile.get()
-                .textProperty()
-                .set(new LemmaInserter(insertionSpan).sourceWithLemmas(lemmas).text());
+        openFile.get().textProperty().set(insertion.apply(new LemmaInserter(insertionSpan)).text());
         source.saveAndCompile();
     }
 

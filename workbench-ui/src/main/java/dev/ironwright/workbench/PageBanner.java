@@ -1,13 +1,16 @@
 package dev.ironwright.workbench;
 
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.VerdictSentence;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimRow;
-import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.claims.ProofViewModel.State;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.Banner;
+import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.RunViewModel;
 import dev.ironwright.workbench.trace.TraceViewModel;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
@@ -53,10 +56,12 @@ final class PageBanner {
     /// Returns the banner, or empty if the last search's banner applies.
     ObjectBinding<Optional<Banner>> bannerBinding() {
         return Bindings.createObjectBinding(
-                this::computeBanner,
+                () -> computeBanner().or(this::qualifiedSearchBanner),
+                searchRun.resultOutdatedProperty(),
                 currentPage,
                 searchRun.stateProperty(),
                 trace.displayedTraceProperty(),
+                claimsPage.evidenceProperty(),
                 claimsPage.rowsProperty(),
                 claimsPage.statusText(),
                 claimsPage.warningProperty(),
@@ -84,6 +89,28 @@ final class PageBanner {
             case SEARCH -> exportBanner.getValue();
             case START, MODEL, EXPLORE, CLUSTER -> Optional.empty();
         };
+    }
+
+    /// Replaces the banner of a search whose verdict would overstate what is known.
+    private Optional<Banner> qualifiedSearchBanner() {
+        if (!(searchRun.stateProperty().get()
+                        instanceof RunState.Finished(var subject, var report, var _))
+                || searchRun.resultOutdatedProperty().get()
+                || subject.prefixTrace().isPresent()) {
+            return Optional.empty();
+        }
+        var verdict = new VerdictSentence(report).headline();
+        var qualified = claimsPage.evidenceProperty().get().qualify(verdict, subject.instance());
+        return searchRun
+                .lastReportProperty()
+                .get()
+                .filter(_ -> !qualified.equals(verdict))
+                .map(result -> subject.toCheckDocument(result).summaryReport())
+                .map(summary ->
+                        Banner.of(
+                                subject.name(),
+                                new ReportDocument(
+                                        summary.body(), summary.warnings(), List.of(qualified))));
     }
 
     /// Returns true if the trace belongs to a different model or configuration than the most
@@ -144,7 +171,7 @@ final class PageBanner {
                     Severity.WORKING, "Proving " + modelName.getValue(), progressText, "");
         }
         if (claimRows.stream()
-                .allMatch(row -> row.finding().verdict() == ClaimVerdict.NOT_CHECKED)) {
+                .allMatch(row -> row.status().verdict() == ClaimVerdict.NOT_CHECKED)) {
             return uncheckedClaimsBanner(claimRows.size());
         }
         var severity =
@@ -153,7 +180,7 @@ final class PageBanner {
                         : Severity.NEUTRAL;
         var knownViolations =
                 Stream.concat(
-                                claimsPage.proof().violationText().stream(),
+                                claimsPage.evidenceProperty().get().failures().stream(),
                                 claimsPage.inference().violationsAtOtherBounds().stream()
                                         .map(ReportLine::text))
                         .toList();
@@ -164,7 +191,18 @@ final class PageBanner {
                 headline(claimRows),
                 formatVerdictCounts(claimRows) + describeBounds(claimRows),
                 "",
-                knownViolations.stream().findFirst().orElse(""));
+                severity == Severity.BAD
+                        ? ""
+                        : knownViolations.stream().findFirst().orElseGet(this::failedProofText));
+    }
+
+    private String failedProofText() {
+        var proof = claimsPage.proof();
+        return proof.stateProperty().get() instanceof State.Finished(var _, var document)
+                        && !document.proofReport().isProved()
+                        && !proof.outdatedProperty().get()
+                ? document.verdictSentence().toString()
+                : "";
     }
 
     /// Shows the verdict of a current proof, or else how to check the claims.
@@ -189,20 +227,25 @@ final class PageBanner {
     /// Names the bounds of the results, and the defaults from which they differ.
     private static String describeBounds(List<ClaimRow> claimRows) {
         return claimRows.stream()
-                .flatMap(row -> row.finding().evidence().stream())
-                .map(evidence -> evidence.subject().describeBounds())
-                .filter(bounds -> !bounds.isEmpty())
+                .map(row ->
+                        row.finding()
+                                .evidence()
+                                .filter(_ -> row.status().equals(row.finding().status()))
+                                .map(it -> it.subject().describeBounds())
+                                .map(bounds -> bounds.isEmpty() ? "" : "at " + bounds)
+                                .orElse(row.status().scope()))
+                .filter(scope -> !scope.isEmpty())
                 .distinct()
-                .map(bounds -> " · at " + bounds)
+                .map(scope -> " · " + scope)
                 .collect(Collectors.joining());
     }
 
     private static Severity overallSeverity(List<ClaimRow> claimRows) {
-        if (claimRows.stream().anyMatch(row -> row.finding().verdict().isFailure())) {
+        if (claimRows.stream().anyMatch(row -> row.status().verdict().isFailure())) {
             return Severity.BAD;
         }
         return claimRows.stream()
-                        .map(row -> row.finding().verdict())
+                        .map(row -> row.status().verdict())
                         .allMatch(outcome ->
                                 outcome.isSuccess() || outcome == ClaimVerdict.NOT_CHECKED)
                 ? Severity.GOOD
@@ -211,7 +254,7 @@ final class PageBanner {
 
     private String headline(List<ClaimRow> claimRows) {
         var failedClaims =
-                claimRows.stream().filter(row -> row.finding().verdict().isFailure()).toList();
+                claimRows.stream().filter(row -> row.status().verdict().isFailure()).toList();
         if (!failedClaims.isEmpty()) {
             var moreClaimsSuffix =
                     failedClaims.size() > MAX_NAMED_CLAIMS
@@ -228,7 +271,18 @@ final class PageBanner {
                             failedClaimNames.collect(Collectors.joining(", ")),
                             moreClaimsSuffix);
         }
-        return claimRows.stream().allMatch(row -> row.finding().verdict().isSuccess())
+        long provedCount =
+                claimRows.stream()
+                        .filter(row -> row.status().verdict() == ClaimVerdict.PROVED)
+                        .count();
+        if (provedCount > 0) {
+            return "Proved: %d of %s of %s"
+                    .formatted(
+                            provedCount,
+                            pluralize(claimRows.size(), "claim"),
+                            modelName.getValue());
+        }
+        return claimRows.stream().allMatch(row -> row.status().verdict().isSuccess())
                 ? modelName.getValue() + " satisfies all its claims within the bounds"
                 : modelName.getValue() + ": no violation found";
     }
@@ -236,7 +290,7 @@ final class PageBanner {
     /// Returns the number of claims with each verdict, such as `holds 7, violated 1`.
     private static String formatVerdictCounts(List<ClaimRow> claimRows) {
         return claimRows.stream()
-                .map(row -> row.finding().verdict())
+                .map(row -> row.status().verdict())
                 .sorted()
                 .collect(
                         Collectors.groupingBy(

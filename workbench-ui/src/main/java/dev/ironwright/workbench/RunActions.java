@@ -109,11 +109,13 @@ public final class RunActions {
             searchRun.clearResult();
             workbench.trace().clear();
         }
+        workbench.claims().showClaims(subject.loadedModel());
         var commandLine =
                 workbench.form().modelCommand("generate", subject.modelNameOrPath(), flags);
         analyses.codeExport()
                 .start(
                         subject,
+                        workbench.claims().evidenceProperty().get(),
                         new CodeGeneration.OutputOptions(
                                 outputFolder, keepsEdits, false, commandLine));
     }

@@ -122,7 +122,7 @@ public final class WorkbenchViewModel {
                         this,
                         new ExplorationReplayer(explore, services.explorerFactory(), threads),
                         this::instantiateModel);
-        analyses = new BackgroundAnalyses(threads);
+        analyses = new BackgroundAnalyses(threads, claims::addEvidence);
         runActions = new RunActions(this, analyses, this::instantiateModel);
         pageBanner =
                 new PageBanner(
@@ -159,6 +159,14 @@ public final class WorkbenchViewModel {
     private void subscribeToChanges() {
         source.compilationStateProperty().subscribe(this::onModelStateChanged);
         source.hasUnsavedChangesProperty().subscribe(this::onDirtyChanged);
+        Runnable updateEdited =
+                () ->
+                        claims.setSourceEdited(
+                                source.hasUnsavedChangesProperty().get()
+                                        || !(source.compilationStateProperty().get()
+                                                instanceof CompilationState.Ready));
+        source.compilationStateProperty().subscribe(_ -> updateEdited.run());
+        source.hasUnsavedChangesProperty().subscribe(_ -> updateEdited.run());
         searchRun.stateProperty().subscribe(this::onRunStateChanged);
         form.commandLine()
                 .subscribe(command -> {

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.SymmetryUse;
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.workbench.claims.ClaimFinding;
 import dev.ironwright.workbench.claims.ClaimRow;
-import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.claims.SearchEvidence;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;

@@ -114,8 +114,9 @@ class GenerateTest {
         assertTrue(set.out().contains("Never compared: Give, Take."), set.out());
         var server = Files.readString(out.resolve("src/main/java/hand/HandServer.java"));
         assertTrue(server.contains("\"eager=false\""), server);
-        assertFalse(Files.exists(out.resolve("src/main/java/dev/ironwright/runtime/simulation")));
-        assertTrue(Files.exists(out.resolve("src/test/java/dev/ironwright/runtime/simulation")));
+        assertFalse(
+                Files.exists(out.resolve("src/main/runtime/dev/ironwright/runtime/simulation")));
+        assertTrue(Files.exists(out.resolve("src/test/runtime/dev/ironwright/runtime/simulation")));
     }
 
     @Test

@@ -3,8 +3,10 @@ package dev.ironwright.protocols.model;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostSharedAction;
+import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.PairAction;
 import dev.ironwright.protocols.ReadHosts;
 import dev.ironwright.protocols.ReadInbox;
@@ -140,6 +142,12 @@ public record ActionType(
                         .filter(component -> !sharedComponent.equals(Optional.of(component)))
                         .map(Parameter::of)
                         .toList());
+    }
+
+    /// Returns true if a component is a [Clock] or is marked [Now].
+    public boolean readsClock() {
+        return Records.components(record).stream()
+                .anyMatch(it -> it.getType() == Clock.class || it.isAnnotationPresent(Now.class));
     }
 
     /// Returns the state type of the other hosts that the action reads, if any.

@@ -1,5 +1,8 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.internal.status.ClaimStatus;
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.loader.Loaded;
@@ -31,6 +34,10 @@ import java.util.function.UnaryOperator;
 /// a violation ended that search before they were decided.
 public final class ClaimsPageViewModel {
 
+    private static final ClaimStatus EDITED =
+            new ClaimStatus(
+                    ClaimVerdict.NOT_CHECKED, "", "The source has changed. Check the claim again.");
+
     private final Threads threads;
     private final ClaimSearch claimSearch;
     private final InductionViewModel induction;
@@ -45,6 +52,9 @@ public final class ClaimsPageViewModel {
     private final ReadOnlyObjectWrapper<Optional<CheckTask>> runningTask =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper outdatedWarning = new ReadOnlyStringWrapper("");
+    private final ReadOnlyObjectWrapper<ClaimEvidence> claimEvidence =
+            new ReadOnlyObjectWrapper<>(ClaimEvidence.NONE);
+    private boolean isSourceEdited;
     private final StringBinding statusText;
     private final BooleanBinding isBusy =
             Bindings.createBooleanBinding(() -> runningTask.get().isPresent(), runningTask);
@@ -72,7 +82,12 @@ public final class ClaimsPageViewModel {
         claimSearch = new ClaimSearch(services.modelChecker(), threads);
         induction = new InductionViewModel(threads);
         inference = new InferenceViewModel(threads);
-        proof = new ProofViewModel(threads);
+        proof =
+                new ProofViewModel(
+                        threads,
+                        (request, report) ->
+                                setEvidence(claimEvidence.get().withProof(request, report)));
+        inference.stateProperty().subscribe(this::addInferredViolations);
         statusText =
                 Bindings.createStringBinding(
                         this::computeStatusText, runningTask, claimSearch.progressProperty());
@@ -121,8 +136,52 @@ public final class ClaimsPageViewModel {
         return proof;
     }
 
+    /// The proofs and violations of the current model.
+    public ReadOnlyObjectProperty<ClaimEvidence> evidenceProperty() {
+        return claimEvidence.getReadOnlyProperty();
+    }
+
+    /// Adds the result of an analysis, unless it belongs to another model or version.
+    public void addEvidence(Loaded model, UnaryOperator<ClaimEvidence> update) {
+        if (currentModel.filter(model::equals).isPresent()) {
+            setEvidence(update.apply(claimEvidence.get()));
+        }
+    }
+
+    private void setEvidence(ClaimEvidence evidence) {
+        if (!evidence.equals(claimEvidence.get())) {
+            claimEvidence.set(evidence);
+            updateRows(row -> row);
+            updateExplanation();
+        }
+    }
+
+    private void addInferredViolations(InferenceViewModel.State state) {
+        if (state instanceof InferenceViewModel.State.Finished(var subject, var result)) {
+            addEvidence(
+                    subject.loadedModel(),
+                    it -> it.withInference(result.outcome(), subject.instance()));
+        }
+    }
+
+    /// While the source differs from the compiled model, no claim has a status.
+    public void setSourceEdited(boolean isEdited) {
+        if (isSourceEdited != isEdited) {
+            isSourceEdited = isEdited;
+            updateRows(row -> row);
+            updateExplanation();
+        }
+    }
+
+    private ClaimRow withStatus(ClaimRow row) {
+        return row.withStatus(
+                isSourceEdited
+                        ? EDITED
+                        : claimEvidence.get().statusOf(row.name(), row.finding().status()));
+    }
+
     private static boolean hasFailed(ClaimRow row) {
-        return row.finding().verdict().isFailure();
+        return row.status().verdict().isFailure();
     }
 
     public Optional<ClaimRow> selectedRow() {
@@ -136,6 +195,7 @@ public final class ClaimsPageViewModel {
         }
         cancel();
         currentModel = Optional.of(model);
+        claimEvidence.set(ClaimEvidence.NONE);
         outdatedWarning.set("");
         rows.set(
                 model.model().claims().stream()
@@ -156,11 +216,13 @@ public final class ClaimsPageViewModel {
                 ClaimKind.of(model.model(), claim.name()),
                 model.sources().doc(claim.record()).orElse("").strip(),
                 ClaimFinding.UNCHECKED,
+                ClaimStatus.UNCHECKED,
                 false);
     }
 
     public void clear() {
         cancel();
+        claimEvidence.set(ClaimEvidence.NONE);
         currentModel = Optional.empty();
         rows.set(List.of());
         induction.clear();
@@ -182,6 +244,7 @@ public final class ClaimsPageViewModel {
     public void applyResult(ConfiguredModel subject, LivenessReport result) {
         if (currentModel.filter(subject.loadedModel()::equals).isPresent()) {
             outdatedWarning.set("");
+            claimEvidence.set(claimEvidence.get().withSearch(result));
             var evidence = new SearchEvidence(subject, result, result.report().census().elapsed());
             updateRows(row ->
                     row.withFinding(
@@ -240,6 +303,7 @@ public final class ClaimsPageViewModel {
 
     private void onTaskDone(CheckTask finishedTask, SearchEvidence evidence) {
         if (currentModel.filter(finishedTask.subject().loadedModel()::equals).isPresent()) {
+            claimEvidence.set(claimEvidence.get().withSearch(evidence.livenessReport()));
             storeFindings(finishedTask, claimName -> ClaimFinding.of(claimName, evidence));
         }
         pendingTasks.removeIf(queuedTask ->
@@ -255,7 +319,11 @@ public final class ClaimsPageViewModel {
         var detail = "An internal error ended the check. See the notice above for details.";
         storeFindings(
                 finishedTask,
-                _ -> new ClaimFinding(ClaimVerdict.UNKNOWN, detail, 0, Optional.empty()));
+                _ ->
+                        new ClaimFinding(
+                                new ClaimStatus(ClaimVerdict.UNKNOWN, "", detail),
+                                0,
+                                Optional.empty()));
         pendingTasks.clear();
         threads.failureHandler().accept(throwable);
         startNextTask();
@@ -273,7 +341,7 @@ public final class ClaimsPageViewModel {
     }
 
     private void updateRows(UnaryOperator<ClaimRow> rowUpdate) {
-        rows.set(rows.get().stream().map(rowUpdate).toList());
+        rows.set(rows.get().stream().map(rowUpdate).map(this::withStatus).toList());
     }
 
     private Optional<ClaimRow> findRow(String claimName) {
@@ -286,7 +354,7 @@ public final class ClaimsPageViewModel {
         selectedRow()
                 .ifPresent(row ->
                         explanationJob.start(
-                                () -> row.finding().explanationLines(row.name()),
+                                () -> row.finding().explanationLines(row.name(), row.status()),
                                 explanation::set));
     }
 }

@@ -2,6 +2,7 @@ package dev.ironwright.workbench.claims;
 
 import atlantafx.base.theme.Styles;
 
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.theme.Icons;
 
@@ -30,7 +31,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
         setAccessibleText("Claims");
         setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         var verdictColumn =
-                createColumn("Verdict", 116, 150, row -> row.finding().verdict().label());
+                createColumn("Verdict", 116, 150, row -> row.status().verdict().label());
         verdictColumn.setCellFactory(_ -> new VerdictCell());
         getColumns()
                 .setAll(
@@ -132,10 +133,12 @@ final class ClaimsTable extends TableView<ClaimRow> {
             if (row == null || empty) {
                 setText(null);
                 setGraphic(null);
+                setTooltip(null);
                 return;
             }
-            setText(row.isBeingChecked() ? "checking" : row.finding().verdict().label());
-            setGraphic(row.isBeingChecked() ? spinner() : verdictIcon(row.finding().verdict()));
+            setTooltip(Buttons.createTooltip(row.status().summary()));
+            setText(row.isBeingChecked() ? "checking" : row.status().verdict().label());
+            setGraphic(row.isBeingChecked() ? spinner() : verdictIcon(row.status().verdict()));
         }
 
         private static Node spinner() {
@@ -146,6 +149,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
 
         private static Node verdictIcon(ClaimVerdict verdict) {
             return switch (verdict) {
+                case PROVED -> Icons.of(Feather.AWARD, "icon-good");
                 case HOLDS, REACHED -> Icons.of(Feather.CHECK_CIRCLE, "icon-good");
                 case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> Icons.of(Feather.X_CIRCLE, "icon-bad");
                 case VACUOUS, UNKNOWN -> Icons.of(Feather.ALERT_TRIANGLE, "icon-caution");

@@ -3,7 +3,7 @@ package dev.ironwright.workbench.claims;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
-import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
@@ -24,12 +24,13 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableSet;
 
 import java.util.List;
-import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /// Proves the selected claims for all values of the bounds, in the background.
 public final class ProofViewModel {
 
     private final Threads threads;
+    private final BiConsumer<ProofRequest, ProofReport> resultListener;
     private final BackgroundJob<String> job;
     private final ReadOnlyObjectWrapper<List<Conjunct>> claimChoices =
             new ReadOnlyObjectWrapper<>(List.of());
@@ -63,7 +64,9 @@ public final class ProofViewModel {
         record Failed(String reason) implements State {}
     }
 
-    public ProofViewModel(Threads threads) {
+    /// @param resultListener receives each finished attempt
+    public ProofViewModel(Threads threads, BiConsumer<ProofRequest, ProofReport> resultListener) {
+        this.resultListener = resultListener;
         this.threads = threads;
         job = new BackgroundJob<>(threads);
     }
@@ -139,14 +142,6 @@ public final class ProofViewModel {
                                 .toList());
     }
 
-    /// Returns the verdict if the proof found a violation, which the form's bounds may not show.
-    public Optional<String> violationText() {
-        return state.get() instanceof State.Finished(var _, var document)
-                        && document.proofReport().outcome() instanceof ProofOutcome.Violated
-                ? Optional.of(document.verdictSentence().toString())
-                : Optional.empty();
-    }
-
     /// Starts a proof. The subject's bounds are used only to display traces.
     public void prove(ConfiguredModel subject, ProofRequest request, boolean infersLemmas) {
         if (isBusy.get()) {
@@ -164,7 +159,10 @@ public final class ProofViewModel {
                 (control, progressListener) ->
                         attempt.runAndReport(infersLemmas, control, progressListener),
                 progressText -> state.set(new State.Running(progressText)),
-                document -> showResult(subject, document),
+                document -> {
+                    resultListener.accept(request, document.proofReport());
+                    showResult(subject, document);
+                },
                 throwable ->
                         state.set(
                                 new State.Failed(

@@ -1,13 +1,11 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.workbench.run.ConfiguredModel;
 
 import java.time.Duration;
-import java.util.Optional;
 
 /// The search result on which a claim's verdict is based.
 ///
@@ -19,24 +17,12 @@ public record SearchEvidence(
         return livenessReport.report().verdict();
     }
 
-    /// Returns whether the safety search completed, which liveness checking requires.
-    boolean exploredAllStates() {
-        return livenessReport.report().exploredAll() || !livenessReport.claimResults().isEmpty();
-    }
-
     /// Returns the number of claims checked in this search.
     long claimCount() {
         var model = subject.instance().model();
         return model.claims().stream()
                 .filter(claim -> ClaimKind.of(model, claim.name()).canBeOmitted())
                 .count();
-    }
-
-    /// Returns the result of a liveness claim, if it was checked.
-    public Optional<LivenessClaimResult> livenessResult(String claimName) {
-        return livenessReport.claimResults().stream()
-                .filter(it -> it.claimName().equals(claimName))
-                .findFirst();
     }
 
     /// Returns whether the claim applies within the bounds.

@@ -3,14 +3,17 @@ package dev.ironwright.workbench.sampling;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.estimate.EstimateDocument;
 import dev.ironwright.invariants.internal.estimate.StateSpaceEstimation;
 import dev.ironwright.invariants.internal.mutate.MutationDocument;
 import dev.ironwright.invariants.internal.mutate.MutationTesting;
 import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.internal.simulate.SimulationRequest;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.mutation.MutantTrial;
 import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackgroundJob;
@@ -24,8 +27,10 @@ import javafx.collections.ObservableList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Runs size estimation, simulation, mutation testing, code generation and trace reduction in
 /// the background, each with its own view model.
@@ -37,17 +42,21 @@ public final class BackgroundAnalyses {
     private final CodeExportViewModel codeExport;
     private final AnalysisViewModel traceReduction;
     private final Threads threads;
+    private final BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink;
     private final ReadOnlyListWrapper<MutantTrial> mutantResults =
             new ReadOnlyListWrapper<>(FXCollections.observableArrayList());
     private final SimulationFormViewModel simulationForm =
             new SimulationFormViewModel(() -> new SplittableRandom().nextLong(Integer.MAX_VALUE));
 
-    public BackgroundAnalyses(Threads threads) {
+    /// @param evidenceSink receives the violations that an analysis finds in a model
+    public BackgroundAnalyses(
+            Threads threads, BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink) {
+        this.evidenceSink = evidenceSink;
         this.threads = threads;
         sizeEstimation = new AnalysisViewModel(threads);
         simulation = new AnalysisViewModel(threads);
         mutationTesting = new AnalysisViewModel(threads);
-        codeExport = new CodeExportViewModel(threads);
+        codeExport = new CodeExportViewModel(threads, evidenceSink);
         traceReduction = new AnalysisViewModel(threads);
     }
 
@@ -195,6 +204,7 @@ public final class BackgroundAnalyses {
                             request.run(
                                     jobControl,
                                     progressText -> onProgress.accept(progressText.get()));
+                    reportViolation(configuredModel, simulationResult.verdict());
                     var document =
                             new SimulationDocument(
                                     configuredModel.instance(),
@@ -203,5 +213,17 @@ public final class BackgroundAnalyses {
                     return ReportLine.of(
                             simulatedModel, document.fullReport(), simulatedModel.commandLine());
                 });
+    }
+
+    private void reportViolation(ConfiguredModel subject, Verdict verdict) {
+        if (verdict instanceof Verdict.Violated violated) {
+            threads.fxExecutor()
+                    .execute(() ->
+                            evidenceSink.accept(
+                                    subject.loadedModel(),
+                                    it ->
+                                            it.withViolation(
+                                                    violated.property(), subject.instance())));
+        }
     }
 }

@@ -4,11 +4,13 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.generator.GenerationException;
+import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.ConfiguredModel;
@@ -22,7 +24,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Generates a model's implementation in the background, and holds the verdict and what the
 /// user can do next.
@@ -40,15 +44,18 @@ public final class CodeExportViewModel {
                 new FollowUp(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    private record Outcome(ReportDocument document, FollowUp followUp) {}
+    private record Outcome(ReportDocument document, FollowUp followUp, ClaimEvidence evidence) {}
 
     private final AnalysisViewModel analysis;
+    private final BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink;
     private final ReadOnlyObjectWrapper<FollowUp> followUp =
             new ReadOnlyObjectWrapper<>(FollowUp.NONE);
     private final ReadOnlyObjectWrapper<Optional<Banner>> banner =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
-    CodeExportViewModel(Threads threads) {
+    CodeExportViewModel(
+            Threads threads, BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink) {
+        this.evidenceSink = evidenceSink;
         analysis = new AnalysisViewModel(threads);
         analysis.isBusy()
                 .subscribe(isBusy -> {
@@ -86,7 +93,8 @@ public final class CodeExportViewModel {
     }
 
     /// Generates the implementation, and writes it if it conforms to the model.
-    public void start(ConfiguredModel model, CodeGeneration.OutputOptions output) {
+    public void start(
+            ConfiguredModel model, ClaimEvidence evidence, CodeGeneration.OutputOptions output) {
         if (analysis.isBusy().get()) {
             return;
         }
@@ -100,9 +108,12 @@ public final class CodeExportViewModel {
                                 "")));
         analysis.startAnalysis(
                 "Generating",
-                (jobControl, onProgress) -> generate(model, output, jobControl, onProgress),
+                (jobControl, onProgress) ->
+                        generate(model, evidence, output, jobControl, onProgress),
                 outcome -> {
                     followUp.set(outcome.followUp());
+                    evidenceSink.accept(
+                            model.loadedModel(), it -> it.withViolationsOf(outcome.evidence()));
                     banner.set(Optional.of(createBanner(model, outcome)));
                     return ReportLine.of(model, outcome.document(), output.commandLine());
                 });
@@ -110,6 +121,7 @@ public final class CodeExportViewModel {
 
     private static Outcome generate(
             ConfiguredModel model,
+            ClaimEvidence evidence,
             CodeGeneration.OutputOptions output,
             Control jobControl,
             Consumer<String> onProgress) {
@@ -120,7 +132,8 @@ public final class CodeExportViewModel {
                         model.checkRequest(),
                         Set.of(),
                         Optional.empty(),
-                        output);
+                        output,
+                        CodeGeneration.ClaimOptions.of(evidence));
         try {
             var result =
                     request.run(
@@ -134,7 +147,8 @@ public final class CodeExportViewModel {
             var counterexample = result.counterexample().map(it -> DisplayedTrace.of(model, it));
             return new Outcome(
                     result.document(),
-                    new FollowUp(result.writtenProject(), counterexample, Optional.empty()));
+                    new FollowUp(result.writtenProject(), counterexample, Optional.empty()),
+                    result.evidence());
         } catch (GenerationException e) {
             return rejectedOutcome(e, output);
         }
@@ -162,7 +176,8 @@ public final class CodeExportViewModel {
                         List.of(),
                         List.of(),
                         List.of(Sentence.bad("Nothing was written: ", reason))),
-                new FollowUp(Optional.empty(), Optional.empty(), folderWithEdits));
+                new FollowUp(Optional.empty(), Optional.empty(), folderWithEdits),
+                ClaimEvidence.NONE);
     }
 
     /// Reports the export in the headline, and the model's verdict in the detail. A violation

@@ -3,9 +3,9 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.claims.ClaimRow;
-import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.claims.InductionViewModel;
 import dev.ironwright.workbench.claims.InferenceViewModel;
 import dev.ironwright.workbench.claims.ReportLine;

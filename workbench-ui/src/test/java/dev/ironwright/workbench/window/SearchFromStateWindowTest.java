@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.liveness.ProofChainPosition;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
-import dev.ironwright.workbench.claims.ClaimVerdict;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;

@@ -9,6 +9,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.internal.generate.CodeGeneration;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.protocols.loader.Loaded;
@@ -103,7 +104,8 @@ class ReportExplanationsTest {
                         modelCheck(model, PLAN),
                         Set.of(),
                         Optional.empty(),
-                        output);
+                        output,
+                        CodeGeneration.ClaimOptions.of(ClaimEvidence.NONE));
         return render(generation.run(new Control(), Progress.Listener.SILENT).document());
     }
 

@@ -24,6 +24,7 @@ import dev.ironwright.invariants.internal.induct.InferenceCheck;
 import dev.ironwright.invariants.internal.mutate.MutationTesting;
 import dev.ironwright.invariants.internal.simulate.SimulationDocument;
 import dev.ironwright.invariants.internal.simulate.SimulationRequest;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.mutation.MutationReport;
 import dev.ironwright.invariants.report.document.ReportDocument;
@@ -204,7 +205,8 @@ class WorkflowsTest {
                         check,
                         Set.of(),
                         Optional.empty(),
-                        output)
+                        output,
+                        CodeGeneration.ClaimOptions.of(ClaimEvidence.NONE))
                 .run(control, Progress.Listener.SILENT);
     }
 

@@ -16,7 +16,7 @@ public enum ExitCode {
     NOT_INDUCTIVE(16, "the invariants are not inductive, or a proof has a counterexample"),
     DIFFERS(17, "generated code, a trace, a log or a scenario does not match the model"),
     UNREACHED(18, "a goal is unreachable"),
-    UNEXPECTED(19, "the verdict does not match --expect"),
+    UNEXPECTED(19, "the verdict does not match --expect or --require"),
     STEP_FAILED(75, "an action or claim of the model failed at run time"),
     LIMIT(
             78,

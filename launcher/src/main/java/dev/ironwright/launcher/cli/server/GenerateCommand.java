@@ -3,64 +3,90 @@ package dev.ironwright.launcher.cli.server;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.internal.generate.CodeGeneration;
+import dev.ironwright.invariants.internal.generate.GenerationResult;
+import dev.ironwright.invariants.internal.generate.Verification;
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
+import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.json.GenerationJson;
+import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.launcher.text.ProgressText;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.BoundsType;
 
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /// The `generate` command, which generates an implementation and tests it against the model.
 public final class GenerateCommand implements Command {
+
+    private static final List<String> REQUIREMENTS = List.of("holds", "proved");
 
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
                         "Generates an implementation and tests it against every"
                                 + " explored transition.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.valueOption("--out", "DIR", "the output folder"),
-                                OptionSpecs.flagOption(
-                                        "--keep",
-                                        "keeps manual edits in DIR if they still agree"
-                                                + " with the model"),
-                                OutputFile.forceOption(),
-                                OptionSpecs.setBoundOption(),
-                                OptionSpecs.networkOption(),
-                                OptionSpecs.choiceOption(
-                                        "--search",
-                                        List.of("breadth-first", "symbolic"),
-                                        "the search that finds the transitions to test"),
-                                OptionSpecs.workersOption(),
-                                OptionSpecs.valueOption(
-                                        "--max-depth", "N", "limits the search depth to N"),
-                                OptionSpecs.valueOption(
-                                        "--max-states", "N", "explores N states at most"),
-                                OptionSpecs.valueOption(
-                                        "--max-time",
-                                        "TIME",
-                                        "limits the search time, such as 60s or 5m"),
-                                OptionSpecs.valueOption(
-                                        "--walks",
-                                        "N",
-                                        "also tests N random walks with production parameters")),
+                        optionSpecs(),
                         List.of(
                                 "generate lock --out lock-service",
+                                "generate lock --out lock-service --require proved",
                                 "generate MyProtocol.java --out build/mine --max-states 100000",
                                 "generate iron-rsl --out rsl --keep --walks 100"))
                 .addPositional(OptionSpecs.modelParameter());
+    }
+
+    private static List<OptionSpec> optionSpecs() {
+        return OptionSpecs.listOf(
+                OptionSpecs.valueOption("--out", "DIR", "the output folder"),
+                OptionSpecs.flagOption(
+                        "--keep",
+                        "keeps manual edits in DIR if they still agree" + " with the model"),
+                OutputFile.forceOption(),
+                OptionSpecs.setBoundOption(),
+                OptionSpecs.networkOption(),
+                OptionSpecs.choiceOption(
+                        "--search",
+                        List.of("breadth-first", "symbolic"),
+                        "the search that finds the transitions to test"),
+                OptionSpecs.workersOption(),
+                OptionSpecs.valueOption("--max-depth", "N", "limits the search depth to N"),
+                OptionSpecs.valueOption("--max-states", "N", "explores N states at most"),
+                OptionSpecs.valueOption(
+                        "--max-time", "TIME", "limits the search time, such as 60s or 5m"),
+                OptionSpecs.valueOption(
+                        "--walks", "N", "also tests N random walks with production parameters"),
+                OptionSpecs.flagOption(
+                        "--prove", "also attempts to prove the safety claims, as prove does"),
+                OptionSpecs.repeatableOption(
+                        "--keep-maximum",
+                        "NAME",
+                        "with --prove: assumes the @Range maximum of a bound"),
+                OptionSpecs.choiceOption(
+                        "--require",
+                        REQUIREMENTS,
+                        "writes nothing and exits with status 19 unless the claims",
+                        "hold, or are proved for the servers' settings"),
+                OptionSpecs.formatOption());
     }
 
     @Override
@@ -74,11 +100,15 @@ public final class GenerateCommand implements Command {
         var rerunCommand = rerunCommand(modelChoice, options);
         var loadedModel = modelChoice.load();
         loadedModel.warnOfAmbiguities(console);
-        var headerText = new HeaderText(console.outStyle());
-        console.print(
-                headerText.headerLines(
-                        loadedModel.modelName(), loadedModel.instance(), rerunCommand));
-        console.print("");
+        var claimOptions = claimOptions(options, modelChoice, loadedModel.compiledModel());
+        boolean isJsonOutput = options.outputFormat() == OutputFormat.JSON;
+        if (!isJsonOutput) {
+            var headerText = new HeaderText(console.outStyle());
+            console.print(
+                    headerText.headerLines(
+                            loadedModel.modelName(), loadedModel.instance(), rerunCommand));
+            console.print("");
+        }
         var outputOptions =
                 new CodeGeneration.OutputOptions(
                         outputFolder,
@@ -96,7 +126,8 @@ public final class GenerateCommand implements Command {
                                                 searchPlan, loadedModel.compiledModel().variant())),
                         modelChoice.boundSettings().keySet(),
                         options.positiveInt("--walks"),
-                        outputOptions);
+                        outputOptions,
+                        claimOptions);
         var searchControl = new Control();
         var generationResult =
                 TerminalRunner.run(
@@ -104,8 +135,47 @@ public final class GenerateCommand implements Command {
                         searchControl,
                         progressLine ->
                                 generation.run(searchControl, new ProgressText(progressLine)));
-        console.print(generationResult.document());
-        return switch (generationResult.status()) {
+        if (isJsonOutput) {
+            console.print(
+                    Json.serialize(GenerationJson.of(loadedModel.modelName(), generationResult)));
+        } else {
+            console.print(generationResult.document());
+        }
+        return exitCode(generationResult.status());
+    }
+
+    private static CodeGeneration.ClaimOptions claimOptions(
+            ParsedOptions options, ModelChoice modelChoice, Loaded model) {
+        var requirement =
+                options.hasOption("--require")
+                        ? Verification.Requirement.valueOf(
+                                options.choiceValue("--require", REQUIREMENTS)
+                                        .toUpperCase(Locale.ROOT))
+                        : Verification.Requirement.NONE;
+        boolean proves =
+                options.hasOption("--prove") || requirement == Verification.Requirement.PROVED;
+        var limitedBounds =
+                Values.map(ProofAttempt.boundsWithMaximum(model.model()), BoundsType.Bound::name);
+        for (var name : options.allValues("--keep-maximum")) {
+            if (!proves || !limitedBounds.contains(name)) {
+                throw OptionException.invalidValue(
+                        "--keep-maximum",
+                        name,
+                        "a bound with a @Range maximum, together with --prove");
+            }
+        }
+        var request =
+                ProofRequest.DEFAULT
+                        .withFixedBounds(modelChoice.boundSettings())
+                        .withKeptMaximums(options.allValues("--keep-maximum"));
+        request = modelChoice.networkOverride().map(request::withNetwork).orElse(request);
+        return new CodeGeneration.ClaimOptions(
+                ClaimEvidence.NONE, proves ? Optional.of(request) : Optional.empty(), requirement);
+    }
+
+    private static ExitCode exitCode(GenerationResult.Status status) {
+        return switch (status) {
+            case UNVERIFIED -> ExitCode.UNEXPECTED;
             case WRITTEN -> ExitCode.OK;
             case DIFFERENT -> ExitCode.DIFFERS;
             case CANCELLED -> ExitCode.INTERRUPTED;
@@ -130,6 +200,9 @@ public final class GenerateCommand implements Command {
                 .addOption("--max-states", options.stringValue("--max-states"))
                 .addOption("--max-time", options.stringValue("--max-time"))
                 .addOption("--walks", options.stringValue("--walks"))
+                .addFlag("--prove", options.hasOption("--prove"))
+                .addRepeatedOption("--keep-maximum", options.allValues("--keep-maximum"))
+                .addOption("--require", options.stringValue("--require"))
                 .toString();
     }
 }

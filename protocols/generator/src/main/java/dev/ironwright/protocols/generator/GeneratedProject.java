@@ -4,6 +4,7 @@ import dev.ironwright.protocols.generator.cells.Target;
 import dev.ironwright.protocols.generator.parts.Readme;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// A generated Maven project, held in memory, with a mapping from the model to its code.
 ///
@@ -98,14 +100,16 @@ public record GeneratedProject(
 
     /// Returns a copy whose README reports the given check.
     public GeneratedProject checked(Evidence evidence) {
+        return withText("README.md", text -> ProjectConverter.withEvidence(text, evidence));
+    }
+
+    /// Returns a copy in which the file with this path is edited.
+    public GeneratedProject withText(String path, UnaryOperator<String> edit) {
         var updatedFiles =
                 files.stream()
                         .map(file ->
-                                file.path().equals("README.md")
-                                        ? new GeneratedFile(
-                                                file.path(),
-                                                ProjectConverter.withEvidence(
-                                                        file.text(), evidence))
+                                file.path().equals(path)
+                                        ? new GeneratedFile(path, edit.apply(file.text()))
                                         : file)
                         .toList();
         return new GeneratedProject(name, updatedFiles, actions, hosts, types);
@@ -113,11 +117,30 @@ public record GeneratedProject(
 
     /// Returns a copy that includes the server runtime's sources, so that it builds standalone.
     public GeneratedProject withRuntime() {
+        return withRuntimeIn("runtime");
+    }
+
+    /// Like [#withRuntime], for a folder whose edits are kept. An earlier export has the runtime
+    /// among its other sources. It stays there if it or the POM was edited.
+    public GeneratedProject withRuntimeKeepingEditsIn(Path folder) {
+        if (!Files.exists(folder.resolve("src/main/java/dev/ironwright/runtime/Server.java"))) {
+            return withRuntime();
+        }
+        var earlierLayout = withRuntimeIn("java");
+        boolean needsEarlierLayout =
+                HandWritten.in(folder, earlierLayout).changed().keySet().stream()
+                        .anyMatch(path ->
+                                path.equals("pom.xml")
+                                        || path.contains("/dev/ironwright/runtime/"));
+        return needsEarlierLayout ? earlierLayout : withRuntime();
+    }
+
+    private GeneratedProject withRuntimeIn(String sourceFolder) {
         if (server().isEmpty()) {
             return this;
         }
         var allFiles = new ArrayList<>(files);
-        allFiles.addAll(RuntimeSources.readAll());
+        allFiles.addAll(RuntimeSources.readAll(sourceFolder));
         return new GeneratedProject(name, allFiles, actions, hosts, types);
     }
 

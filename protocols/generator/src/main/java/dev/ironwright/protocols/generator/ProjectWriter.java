@@ -51,9 +51,17 @@ record ProjectWriter(Path projectFolder) {
                 });
     }
 
-    /// Overwrites existing files unconditionally, and keeps obsolete ones.
+    /// Overwrites existing files unconditionally. Keeps obsolete ones, except for a copy of the
+    /// runtime in its earlier place, whose classes would otherwise be declared twice.
     void overwriteFiles(List<GeneratedFile> files) {
-        write(files, Set.of(), List::of);
+        write(
+                files,
+                Set.of(),
+                () ->
+                        readManifest().stream()
+                                .filter(entry ->
+                                        entry.path().contains("/java/dev/ironwright/runtime/"))
+                                .toList());
     }
 
     /// Returns the paths of those given files that the user has edited since they were
@@ -97,7 +105,7 @@ record ProjectWriter(Path projectFolder) {
             }
             for (var entry : oldEntries) {
                 if (files.stream().noneMatch(file -> file.path().equals(entry.path()))) {
-                    Files.deleteIfExists(projectFolder.resolve(entry.path()));
+                    deleteWithEmptyParents(Path.of(entry.path()));
                 }
             }
             writeManifest(newEntries);
@@ -110,11 +118,19 @@ record ProjectWriter(Path projectFolder) {
         }
     }
 
+    private void deleteWithEmptyParents(Path relativePath) throws IOException {
+        Files.deleteIfExists(projectFolder.resolve(relativePath));
+        var parent = relativePath.getParent();
+        if (parent != null && isEmptyFolder(projectFolder.resolve(parent))) {
+            deleteWithEmptyParents(parent);
+        }
+    }
+
     /// Returns whether the folder is absent, empty or a generated project.
     boolean isFolderUsable() throws IOException {
         return Files.exists(projectFolder.resolve(MANIFEST_FILE))
                 || !Files.exists(projectFolder)
-                || isEmptyFolder();
+                || isEmptyFolder(projectFolder);
     }
 
     private List<ManifestEntry> readManifestOrReject() throws IOException {
@@ -138,11 +154,11 @@ record ProjectWriter(Path projectFolder) {
                 .toList();
     }
 
-    private boolean isEmptyFolder() throws IOException {
-        if (!Files.isDirectory(projectFolder)) {
+    private static boolean isEmptyFolder(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
             return false;
         }
-        try (var entries = Files.list(projectFolder)) {
+        try (var entries = Files.list(folder)) {
             return entries.findAny().isEmpty();
         }
     }

@@ -168,7 +168,7 @@ class GeneratorTest {
         for (var file : project.files()) {
             assertFalse(others.matcher(file.text()).find(), file::path);
         }
-        assertTrue(project.file("src/main/java/dev/ironwright/runtime/Server.java").isPresent());
+        assertTrue(project.file("src/main/runtime/dev/ironwright/runtime/Server.java").isPresent());
     }
 
     @Test

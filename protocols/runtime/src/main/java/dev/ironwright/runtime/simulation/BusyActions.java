@@ -61,8 +61,9 @@ public final class BusyActions {
                             + ". Add a condition that ends the repetition, or mark the action that"
                             + " starts it with @Triggered(Trigger.TIMEOUT) or"
                             + " @Triggered(Trigger.PERIODIC).");
-        } catch (RuntimeException | AssertionError | StackOverflowError e) {
-            return Optional.of("a server stopped in a trial run without clients: " + e + ".");
+        } catch (RuntimeException | AssertionError | StackOverflowError _) {
+            // A real server reports this itself, and may have classes that the trial lacks.
+            return Optional.empty();
         }
     }
 

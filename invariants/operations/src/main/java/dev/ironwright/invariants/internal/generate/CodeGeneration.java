@@ -5,12 +5,17 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.Evidence;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.HandWritten;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
+import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Loaded;
 
 import java.nio.file.Path;
@@ -29,7 +34,8 @@ public record CodeGeneration(
         ModelCheck modelCheck,
         Set<String> explicitBounds,
         Optional<Integer> serverWalkCount,
-        OutputOptions outputOptions) {
+        OutputOptions outputOptions,
+        ClaimOptions claimOptions) {
 
     private static final int WALKS_PER_CONFIGURATION = 2;
 
@@ -44,6 +50,19 @@ public record CodeGeneration(
     public record OutputOptions(
             Path folder, boolean keepsEditedFiles, boolean overwritesFiles, String commandLine) {}
 
+    /// What is known, attempted and required of the claims.
+    ///
+    /// @param evidence the earlier results for this version of the model
+    public record ClaimOptions(
+            ClaimEvidence evidence,
+            Optional<ProofRequest> proof,
+            Verification.Requirement requirement) {
+
+        public static ClaimOptions of(ClaimEvidence evidence) {
+            return new ClaimOptions(evidence, Optional.empty(), Verification.Requirement.NONE);
+        }
+    }
+
     /// Runs the workflow.
     ///
     /// @param listener receives the progress of the model check, which ignores deadlocks
@@ -56,20 +75,73 @@ public record CodeGeneration(
                         ServerDefaults.serverDefaults(loadedModel, instance, explicitBounds));
         var editedFiles =
                 outputOptions.keepsEditedFiles
-                        ? HandWritten.in(outputOptions.folder, project.withRuntime())
+                        ? HandWritten.in(outputOptions.folder, withRuntime(project))
                         : HandWritten.NONE;
         var projectWithEdits = editedFiles.in(project);
-        var report =
+        var search =
                 new ModelCheck(instance, modelCheck.searchPlan().withDeadlock(false).withAllCells())
-                        .run(control, listener)
-                        .report();
+                        .run(control, listener);
+        var report = search.report();
         var document = new GenerationDocument(report, editedFiles);
         if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
             return document.modelErrorResult(error, loadedModel.sources());
         }
+        var evidence = attemptProof(claimOptions.evidence.withSearch(search), document, control);
         if (control.stopped()) {
             return document.cancelledResult();
         }
+        var serverSettings = ServerParameters.startValuesOf(projectWithEdits);
+        var differences =
+                project.server().isPresent()
+                        ? ServerDefaults.describeDifferences(instance, serverSettings)
+                        : List.<String>of();
+        var verification =
+                Verification.of(
+                        loadedModel,
+                        search,
+                        evidence,
+                        new ServerCoverage(loadedModel, instance, serverSettings, differences));
+        document.addVerification(verification, evidence);
+        var shortfalls = verification.shortfalls(claimOptions.requirement);
+        if (!shortfalls.isEmpty()) {
+            return document.unverifiedResult(shortfalls);
+        }
+        return compareAndWrite(
+                VerificationReadme.addTo(project, verification),
+                editedFiles,
+                report,
+                document,
+                control);
+    }
+
+    private ClaimEvidence attemptProof(
+            ClaimEvidence evidence, GenerationDocument document, Control control) {
+        if (claimOptions.proof.isEmpty() || !evidence.failures().isEmpty() || control.stopped()) {
+            return evidence;
+        }
+        if (ProofAttempt.safetyClaimNames(loadedModel.model()).isEmpty()) {
+            document.addNote(Sentence.caution("Not proved: ", "the model has no safety claims."));
+            return evidence;
+        }
+        var request = claimOptions.proof.get();
+        var proof = new ProofAttempt(loadedModel, request).runAndReport(false, control, _ -> {});
+        document.addProof(proof);
+        return evidence.withProof(request, proof.proofReport());
+    }
+
+    private GeneratedProject withRuntime(GeneratedProject project) {
+        return outputOptions.keepsEditedFiles
+                ? project.withRuntimeKeepingEditsIn(outputOptions.folder)
+                : project.withRuntime();
+    }
+
+    private GenerationResult compareAndWrite(
+            GeneratedProject project,
+            HandWritten editedFiles,
+            Report report,
+            GenerationDocument document,
+            Control control) {
+        var projectWithEdits = editedFiles.in(project);
         var serverSettings = ServerParameters.startValuesOf(projectWithEdits);
         var stepCollector = new ConformanceStepCollector(report, serverSettings, control);
         stepCollector.sampleConfigurations(
@@ -88,18 +160,16 @@ public record CodeGeneration(
         stepCollector.samplingNotes().forEach(document::addNote);
         return switch (conformanceResult) {
             case Conformance.Same(var comparisonCounts) -> {
-                var evidence = evidenceFrom(report, comparisonCounts.cells());
-                var fullProject = project.checked(evidence).withRuntime();
+                var evidence =
+                        evidenceFrom(report, document.verdictLabel(), comparisonCounts.cells());
+                var fullProject = withRuntime(project.checked(evidence));
                 writeProject(fullProject, editedFiles);
                 project.missingServerNotice().ifPresent(document::addMissingServerNotice);
-                var settingDifferences =
-                        project.server().isPresent()
-                                ? ServerDefaults.describeDifferences(instance, serverSettings)
-                                : List.<String>of();
+                ServerTrial.warning(projectWithEdits, loadedModel.model())
+                        .ifPresent(text -> document.addNote(Sentence.caution("Warning: ", text)));
                 yield document.writtenResult(
                         comparisonCounts,
-                        GenerationResult.WrittenProject.of(fullProject, outputOptions.folder),
-                        settingDifferences);
+                        GenerationResult.WrittenProject.of(fullProject, outputOptions.folder));
             }
             case Conformance.Different mismatches ->
                     document.mismatchResult(mismatches, ConstantComparisons.describe(loadedModel));
@@ -108,11 +178,11 @@ public record CodeGeneration(
         };
     }
 
-    private Evidence evidenceFrom(Report report, long comparedStepCount) {
+    private Evidence evidenceFrom(Report report, String verdictLabel, long comparedStepCount) {
         return new Evidence(
-                outputOptions.commandLine,
+                VerificationReadme.withoutFolders(outputOptions.commandLine),
                 ServerDefaults.checkedSettings(modelCheck.instance()),
-                report.verdict().label(),
+                verdictLabel,
                 report.census().distinct(),
                 comparedStepCount);
     }

@@ -2,10 +2,16 @@ package dev.ironwright.invariants.internal.generate;
 
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
+import com.google.common.collect.Multimaps;
+
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.SearchStatistics;
 import dev.ironwright.invariants.internal.generate.GenerationResult.Status;
 import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
+import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
@@ -13,6 +19,7 @@ import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.HandWritten;
 import dev.ironwright.protocols.loader.Sources;
@@ -27,13 +34,15 @@ final class GenerationDocument {
 
     private final DocumentBuilder out = new DocumentBuilder();
     private final List<Sentence> warnings = new ArrayList<>();
-    private final Sentence verdictSentence;
+    private final Report report;
     private final HandWritten editedFiles;
     private final Optional<TitledTrace> counterexample;
     private Optional<WrittenProject> writtenProject = Optional.empty();
+    private Optional<Verification> verification = Optional.empty();
+    private ClaimEvidence evidence = ClaimEvidence.NONE;
 
     GenerationDocument(Report report, HandWritten editedFiles) {
-        this.verdictSentence = new VerdictSentence(report).fullSentence();
+        this.report = report;
         this.editedFiles = editedFiles;
         counterexample = TitledTrace.of(report.instance(), report.verdict());
         SearchStatistics.addStatistics(report, out);
@@ -47,14 +56,84 @@ final class GenerationDocument {
         }
     }
 
+    void addProof(ProofDocument attempt) {
+
+        if (attempt.proofReport().isProved()) {
+            warnings.addAll(attempt.summaryReport().warnings());
+        } else {
+            warnings.add(
+                    Sentence.caution(
+                            "Not proved: ",
+                            "run prove for details. It reports: " + attempt.verdictSentence()));
+        }
+    }
+
+    void addVerification(Verification claims, ClaimEvidence allEvidence) {
+        verification = Optional.of(claims);
+        evidence = allEvidence;
+        Multimaps.index(claims.claims(), it -> it.status().verdict().label())
+                .asMap()
+                .forEach((label, group) ->
+                        out.addItems(
+                                label,
+                                group.stream().map(Verification.VerifiedClaim::name).toList()));
+    }
+
+    /// Returns the verdict of the search for the README. It is `holds` only if nothing else is known.
+    String verdictLabel() {
+        boolean isQualified =
+                report.verdict() instanceof Verdict.Holds
+                        && verdictSentence().severity() != Severity.GOOD;
+        return isQualified ? "search complete" : report.verdict().label();
+    }
+
+    private Sentence verdictSentence() {
+        return evidence.qualify(new VerdictSentence(report).fullSentence(), report.instance());
+    }
+
+    /// Returns a verdict for each proof of claims that are not known to be violated.
+    private List<Sentence> proofSentences() {
+        var proved =
+                Values.filter(
+                        verification.orElseThrow().claims(),
+                        it -> it.status().verdict() == ClaimVerdict.PROVED);
+        var sentences = new ArrayList<Sentence>();
+        Multimaps.index(proved, it -> it.status().scope())
+                .asMap()
+                .forEach((scope, group) -> {
+                    var text =
+                            ("%s, in all executions %s"
+                                            .formatted(formatCount(group.size(), "claim"), scope))
+                                    .strip();
+                    sentences.add(
+                            group.stream().allMatch(Verification.VerifiedClaim::coversServers)
+                                    ? Sentence.good(
+                                            "Proved: ",
+                                            text + ". This covers the servers' settings.")
+                                    : Sentence.caution(
+                                            "Proved: ",
+                                            text + ". This does not cover the servers' settings."));
+                });
+        return sentences;
+    }
+
+    GenerationResult unverifiedResult(List<String> shortfalls) {
+        shortfalls.forEach(text -> out.addText(Severity.BAD, 1, text));
+        out.addText(verdictSentence().toString());
+        return buildResult(
+                Status.UNVERIFIED,
+                Sentence.bad(
+                        "Not exported: ",
+                        "the claims do not meet --require; nothing was written."));
+    }
+
     void addMissingServerNotice(String notice) {
         out.addText(Severity.CAUTION, 1, notice);
     }
 
-    GenerationResult writtenResult(
-            Conformance.Counts comparisonCounts,
-            WrittenProject project,
-            List<String> settingDifferences) {
+    GenerationResult writtenResult(Conformance.Counts comparisonCounts, WrittenProject project) {
+        var settingDifferences = verification.orElseThrow().uncheckedSettings();
+        var verdictSentence = verdictSentence();
         writtenProject = Optional.of(project);
         if (!settingDifferences.isEmpty()) {
             out.addText(
@@ -71,6 +150,12 @@ final class GenerationDocument {
             out.addText("Edited files that were kept:");
             editedFiles.paths().forEach(out::addCode);
         }
+        if (editedFiles.changed().containsKey("README.md")) {
+            warnings.add(
+                    Sentence.caution(
+                            "Warning: ",
+                            "README.md was edited, so the status of its claims was not updated."));
+        }
         boolean isViolated = verdictSentence.severity() == Severity.BAD;
         var text =
                 "all %s, %s and %s agree with the model."
@@ -80,13 +165,15 @@ final class GenerationDocument {
                                 formatCount(comparisonCounts.messages(), "message"));
         var remedy =
                 isViolated ? " The model fails its check: fix it before you deploy this code." : "";
-        return buildResult(
-                Status.WRITTEN,
+        var match =
                 new Sentence(
                         isViolated ? Severity.CAUTION : verdictSentence.severity(),
                         "Code matches: ",
-                        text + remedy),
-                verdictSentence);
+                        text + remedy);
+        var conclusion = new ArrayList<>(List.of(match, verdictSentence));
+        // A failure stays last, where both front ends show the verdict.
+        conclusion.addAll(isViolated ? 1 : 2, proofSentences());
+        return buildResult(Status.WRITTEN, conclusion.toArray(Sentence[]::new));
     }
 
     /// @param constantComparisons the places where the model applies `==` or `!=` to a constant
@@ -134,7 +221,7 @@ final class GenerationDocument {
     /// model. The model checker's verdict goes in the body of the report, so that a report of
     /// failure does not end with "Holds".
     private GenerationResult rejectedResult(String headline, String cause) {
-        out.addText(verdictSentence.toString());
+        out.addText(verdictSentence().toString());
         return buildResult(
                 Status.DIFFERENT, Sentence.bad(headline, cause + "nothing was written."));
     }
@@ -144,6 +231,8 @@ final class GenerationDocument {
                 status,
                 new ReportDocument(out.build().body(), warnings, List.of(conclusion)),
                 counterexample,
-                writtenProject);
+                writtenProject,
+                verification,
+                evidence);
     }
 }

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.internal.generate;
 
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
@@ -15,11 +16,15 @@ import java.util.Optional;
 ///
 /// @param counterexample the trace of the model check's violation or error
 /// @param writtenProject the project in the output folder, if the status is `WRITTEN`
+/// @param verification the status of the claims, unless the check failed or was cancelled
+/// @param evidence the earlier results, with those of this run
 public record GenerationResult(
         Status status,
         ReportDocument document,
         Optional<TitledTrace> counterexample,
-        Optional<WrittenProject> writtenProject) {
+        Optional<WrittenProject> writtenProject,
+        Optional<Verification> verification,
+        ClaimEvidence evidence) {
 
     /// A project on disk.
     ///
@@ -49,6 +54,8 @@ public record GenerationResult(
     public enum Status {
         WRITTEN,
         DIFFERENT,
+        /// The claims do not meet the requirement.
+        UNVERIFIED,
         MODEL_FAILED,
         CANCELLED
     }

@@ -1,6 +1,8 @@
 package dev.ironwright.invariants.internal.induct;
 
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
+import dev.ironwright.protocols.ProofOnly;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -9,9 +11,12 @@ import dev.ironwright.protocols.loader.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The source file of a protocol's class, into which lemmas are inserted.
 public record LemmaInserter(Span protocolSpan) {
+
+    private static final String INTERFACE_NAME = "InferredLemmas";
 
     /// Returns nothing if the protocol's source is unavailable.
     public static Optional<LemmaInserter> of(Loaded loadedModel) {
@@ -43,8 +48,55 @@ public record LemmaInserter(Span protocolSpan) {
                 loadedModel.warnings());
     }
 
+    /// Returns the file with the lemmas in a `@ProofOnly` interface of the protocol's class. Lemmas
+    /// that an earlier call inserted stay, and are not repeated.
+    public SourceFile sourceWithProofOnlyLemmas(List<InferenceOutcome.InferredLemma> lemmas) {
+        var text = protocolSpan.file().text();
+        var missing =
+                Values.filter(
+                        lemmas,
+                        it -> !withoutSpaces(text).contains(withoutSpaces(it.javaSource())));
+        if (missing.isEmpty()) {
+            return protocolSpan.file();
+        }
+        var opening =
+                Pattern.compile("(?m)^(\\h*)interface " + INTERFACE_NAME + " \\{(\\R)")
+                        .matcher(text);
+        if (!opening.find()) {
+            return sourceWithMembers(List.of(proofOnlyInterface(missing)));
+        }
+        var records =
+                recordsSource(missing, opening.group(1).length() + 4)
+                        .replace("\n", opening.group(2));
+        return new SourceFile(
+                protocolSpan.file().name(),
+                new StringBuilder(text).insert(opening.end(), records).toString());
+    }
+
+    private static String withoutSpaces(String source) {
+        return source.replaceAll("\\s", "");
+    }
+
+    /// Returns the declaration of an interface that holds the lemmas.
+    public String proofOnlyInterface(List<InferenceOutcome.InferredLemma> lemmas) {
+        var annotation = importsType(ProofOnly.class) ? "ProofOnly" : ProofOnly.class.getName();
+        return "@%s\ninterface %s {\n%s}"
+                .formatted(annotation, INTERFACE_NAME, recordsSource(lemmas, 4));
+    }
+
+    private static String recordsSource(
+            List<InferenceOutcome.InferredLemma> lemmas, int indentation) {
+        return lemmas.stream()
+                .map(it -> "\n" + it.javaSource().indent(indentation))
+                .collect(Collectors.joining());
+    }
+
     /// Returns the file with records added at the end of the protocol's class.
     public SourceFile sourceWithLemmas(List<InferenceOutcome.InferredLemma> lemmas) {
+        return sourceWithMembers(Values.map(lemmas, InferenceOutcome.InferredLemma::javaSource));
+    }
+
+    private SourceFile sourceWithMembers(List<String> members) {
         var text = protocolSpan.file().text();
         var lineBreaks = Pattern.compile("\r\n|\r|\n").matcher(text).results().toList();
         int lastLineStart =
@@ -61,12 +113,10 @@ public record LemmaInserter(Span protocolSpan) {
         int closingBraceIndex = lastLine.lastIndexOf('}');
         boolean braceOnOwnLine = lastLine.substring(0, closingBraceIndex).isBlank();
         var recordsSource = new StringBuilder(braceOnOwnLine ? "" : "\n");
-        lemmas.forEach(lemma ->
-                recordsSource
-                        .append('\n')
-                        .append(
-                                lemma.javaSource()
-                                        .indent(4 + (braceOnOwnLine ? closingBraceIndex : 0))));
+        for (var member : members) {
+            var indented = member.indent(4 + (braceOnOwnLine ? closingBraceIndex : 0));
+            recordsSource.append('\n').append(indented.replaceAll("(?m)^ +$", ""));
+        }
         var lineSeparator = lineBreaks.isEmpty() ? "\n" : lineBreaks.getFirst().group();
         int insertionPoint = braceOnOwnLine ? lastLineStart : lastLineStart + closingBraceIndex;
         return new SourceFile(

@@ -9,6 +9,7 @@ import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLe
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
+import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.invariants.internal.induct.PacketOrder;
 import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.ProofFindings;
@@ -56,10 +57,11 @@ public record ProofDocument(
         var out = new DocumentBuilder();
         if (!inferredLemmas().isEmpty()) {
             out.addHeading(lemmasHeading());
-            for (var lemma : inferredLemmas()) {
-                out.addGap();
-                out.addCode(lemma.javaSource());
-            }
+            out.addGap();
+            out.addCode(
+                    LemmaInserter.of(loadedModel)
+                            .orElseThrow()
+                            .proofOnlyInterface(inferredLemmas()));
             out.addGap();
         }
         return buildWithVerdict(out);

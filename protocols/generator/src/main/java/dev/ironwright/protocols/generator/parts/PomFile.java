@@ -93,6 +93,35 @@ record PomFile(
     private static final String RUNNABLE_JAR_PLUGINS =
             """
                   <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>build-helper-maven-plugin</artifactId>
+                    <version>3.6.1</version>
+                    <executions>
+                      <execution>
+                        <id>main-runtime</id>
+                        <goals>
+                          <goal>add-source</goal>
+                        </goals>
+                        <configuration>
+                          <sources>
+                            <source>src/main/runtime</source>
+                          </sources>
+                        </configuration>
+                      </execution>
+                      <execution>
+                        <id>test-runtime</id>
+                        <goals>
+                          <goal>add-test-source</goal>
+                        </goals>
+                        <configuration>
+                          <sources>
+                            <source>src/test/runtime</source>
+                          </sources>
+                        </configuration>
+                      </execution>
+                    </executions>
+                  </plugin>
+                  <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>3.9.0</version>
                     <executions>

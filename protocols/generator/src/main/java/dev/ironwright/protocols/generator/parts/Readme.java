@@ -169,9 +169,26 @@ public record Readme(
         java -jar target/%s-1.0-SNAPSHOT.jar --host %s --config cluster.conf
         ```
 
-        This starts one server. Start one for each `host` entry in `cluster.conf`, where you can also
-        set protocol parameters (`set.NAME = VALUE`). The package `dev.ironwright.runtime` provides
-        networking, durable storage and the `Client` class for applications.\
+        This starts one server. Start one for each `host` entry in `cluster.conf`, which also accepts:
+
+        | setting | effect |
+        |---|---|
+        | `set.NAME = VALUE` | sets a protocol parameter |
+        | `timer.ACTION = 300ms` | changes the timer of a timeout or periodic action |
+        | `status = 7500` | serves a status page, `/health` and `/metrics` on loopback, on one port per server from 7500 |
+        | `redis = 7600` | for a key-value service, accepts Redis clients on one port per server from 7600: `redis-cli -p 7600 set k v` |
+
+        The same jar operates the cluster: replace `--host NAME` with a command, or with `--help`.
+
+        | command | effect |
+        |---|---|
+        | `status` | shows each server's role and problems |
+        | `request TEXT`, `bench TEXT` | sends one request or many, if the protocol serves clients |
+        | `backup FILE`, `restore FILE` | saves the running cluster, or recreates its data directories |
+        | `replace SERVER`, `add SERVER`, `remove SERVER` | changes a member, if the protocol supports that |
+
+        `src/main/runtime` holds a copy of Ironwright's runtime, which provides networking, durable
+        storage and the `Client` class for applications. `src/test/runtime` holds its fault simulator.\
         """
                 .formatted(title.replace(':', '-'), serverName);
     }
@@ -325,7 +342,7 @@ public record Readme(
         - If you call the hosts yourself, authenticate packet sources, and restore a restarted
           host by passing its last state to the constructor.
         - Hosts are not thread-safe.
-        - The check covers only the explored bounds.\
+        - A claim that is not proved is covered only within the explored bounds.\
         """
                 .formatted(describeNetwork());
     }

@@ -1,7 +1,5 @@
 package dev.ironwright.protocols.generator.parts;
 
-import dev.ironwright.protocols.Clock;
-import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.Triggered;
@@ -10,7 +8,6 @@ import dev.ironwright.protocols.generator.source.Ungeneratable;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
-import dev.ironwright.protocols.model.Records;
 import dev.ironwright.runtime.ActionTimer;
 
 import java.util.List;
@@ -70,12 +67,9 @@ final class TimersText {
 
     private static boolean canHaveTimer(ActionType action) {
         var trigger = Trigger.of(action.record());
-        boolean readsClock =
-                Records.components(action.record()).stream()
-                        .anyMatch(it ->
-                                it.getType() == Clock.class || it.isAnnotationPresent(Now.class));
+
         return (trigger == Trigger.TIMEOUT || trigger == Trigger.PERIODIC)
-                && !readsClock
+                && !action.readsClock()
                 && !Receive.class.isAssignableFrom(action.record());
     }
 

@@ -1,7 +1,8 @@
-package dev.ironwright.workbench.claims;
+package dev.ironwright.invariants.internal.status;
 
 /// The verdict on one claim. An incomplete search never yields [#HOLDS].
 public enum ClaimVerdict {
+    PROVED("proved"),
     HOLDS("holds"),
     REACHED("reached"),
     VIOLATED("violated"),
@@ -25,12 +26,12 @@ public enum ClaimVerdict {
     public boolean isFailure() {
         return switch (this) {
             case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> true;
-            case HOLDS, REACHED, VACUOUS, UNKNOWN, NOT_CHECKED -> false;
+            case PROVED, HOLDS, REACHED, VACUOUS, UNKNOWN, NOT_CHECKED -> false;
         };
     }
 
-    /// Returns true if the claim holds non-vacuously, or the goal is reached.
+    /// Returns true if the claim is proved or holds non-vacuously, or the goal is reached.
     public boolean isSuccess() {
-        return this == HOLDS || this == REACHED;
+        return this == PROVED || this == HOLDS || this == REACHED;
     }
 }

@@ -1,0 +1,128 @@
+package dev.ironwright.invariants.internal.generate;
+
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.internal.status.ClaimStatus;
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Loaded;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// The record of what is known about an exported model, for its README and the JSON output.
+///
+/// @param failures the known violations and errors, including those at other bounds
+/// @param uncheckedSettings the servers' settings that differ from those of the search
+/// @param searchLimits the constraints of the search, which servers ignore
+/// @param trusted the parts that are neither proved nor tested by this export
+public record Verification(
+        List<VerifiedClaim> claims,
+        List<String> failures,
+        List<String> uncheckedSettings,
+        List<String> searchLimits,
+        List<String> trusted) {
+
+    /// The parts for which there are tests, but no proofs.
+    public static final List<String> TESTED =
+            List.of(
+                    "the generated host classes and the codec, against the model",
+                    "the runtime (networking, storage and timers), by Ironwright's tests with"
+                            + " injected faults");
+
+    private static final List<String> ALWAYS_TRUSTED =
+            List.of(
+                    "that the claims state what you need",
+                    "the model checker",
+                    "the JDK and the libraries",
+                    "that a disk keeps what it has synced");
+
+    /// @param coversServers whether the claim is proved for the servers' settings, or was checked
+    ///     at exactly these settings and without constraints
+    public record VerifiedClaim(
+            String name,
+            ClaimKind kind,
+            String comment,
+            ClaimStatus status,
+            boolean coversServers) {
+
+        boolean isProvable() {
+            return kind != ClaimKind.GOAL && !kind.isLiveness();
+        }
+    }
+
+    /// The results without which no project is written.
+    public enum Requirement {
+        NONE,
+        HOLDS,
+        PROVED
+    }
+
+    static Verification of(
+            Loaded loaded, LivenessReport search, ClaimEvidence evidence, ServerCoverage coverage) {
+        var claims = new ArrayList<VerifiedClaim>();
+        for (var claim : loaded.model().claims()) {
+            var kind = ClaimKind.of(claim);
+            if (kind.canBeOmitted()) {
+                var status = evidence.statusOf(claim.name(), ClaimStatus.of(claim.name(), search));
+                var proof = evidence.proofs().get(claim.name());
+                boolean isCovered =
+                        proof == null
+                                ? coverage.isCoveredBySearch()
+                                : coverage.isCoveredBy(proof, claim);
+                var comment = loaded.sources().doc(claim.record()).orElse("").strip();
+                claims.add(
+                        new VerifiedClaim(
+                                claim.name(),
+                                kind,
+                                comment,
+                                status,
+                                status.verdict().isSuccess() && isCovered));
+            }
+        }
+        claims.sort(Comparator.comparing(VerifiedClaim::kind));
+        var trusted =
+                evidence.proofs().isEmpty()
+                        ? ALWAYS_TRUSTED
+                        : Values.concat(ALWAYS_TRUSTED, ProofReport.TRUSTED_PARTS);
+        return new Verification(
+                List.copyOf(claims),
+                evidence.failures(),
+                coverage.uncheckedSettings(),
+                coverage.searchLimits(),
+                trusted);
+    }
+
+    /// Returns the reasons why the requirement is not met.
+    List<String> shortfalls(Requirement requirement) {
+        if (requirement == Requirement.NONE) {
+            return List.of();
+        }
+        if (!failures.isEmpty()) {
+            return failures;
+        }
+        var applicable = Values.filter(claims, it -> !it.status.equals(ClaimStatus.NOT_APPLICABLE));
+        boolean needsProof = requirement == Requirement.PROVED;
+        if (applicable.stream()
+                .noneMatch(it -> it.isProvable() || (!needsProof && it.kind.isLiveness()))) {
+            return List.of("The model has no %sclaims.".formatted(needsProof ? "safety " : ""));
+        }
+        var reasons = new ArrayList<String>();
+        for (var claim : applicable) {
+            var verdict = claim.status.verdict();
+            if (needsProof && claim.isProvable()) {
+                if (verdict != ClaimVerdict.PROVED) {
+                    reasons.add(claim.name + " is not proved.");
+                } else if (!claim.coversServers) {
+                    reasons.add(claim.name + " is not proved for the servers' settings.");
+                }
+            } else if (needsProof ? verdict.isFailure() : !verdict.isSuccess()) {
+                reasons.add(claim.name + ": " + claim.status.explanation());
+            }
+        }
+        return reasons;
+    }
+}

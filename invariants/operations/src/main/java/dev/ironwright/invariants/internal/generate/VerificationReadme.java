@@ -1,0 +1,113 @@
+package dev.ironwright.invariants.internal.generate;
+
+import com.google.common.collect.Multimaps;
+
+import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.parts.Readme;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Writes a [Verification] into the README of an exported project.
+final class VerificationReadme {
+
+    private static final Pattern SHELL_WORD =
+            Pattern.compile("(?:\\$'(?:[^'\\\\]|\\\\.)*+'|'[^']*'|\\\\.|[^\\s'])++");
+    private static final Pattern TABLE_MARKUP = Pattern.compile("`[^`|]*`|[\\\\`*_\\[<&|]");
+    private static final Set<String> WORDS_BEFORE_PATHS =
+            Set.of("generate", "--out", "--class-path");
+
+    private VerificationReadme() {}
+
+    static GeneratedProject addTo(GeneratedProject project, Verification verification) {
+        return project.withText(
+                "README.md",
+                text -> text.replace(Readme.CHECKED, sections(verification) + Readme.CHECKED));
+    }
+
+    private static String sections(Verification verification) {
+        var blocks = new ArrayList<>(List.of("## Claims"));
+        verification
+                .failures()
+                .forEach(failure -> blocks.add("**Do not deploy this code.** " + escaped(failure)));
+        if (verification.claims().isEmpty()) {
+            blocks.add("The model has no claims, so nothing about its behaviour was verified.");
+        } else {
+            blocks.add(table(verification.claims()));
+            blocks.add(
+                    "A claim that *holds* was checked only at the given bounds. The last column"
+                            + " applies to `cluster.conf`\n"
+                            + "as it was exported. Explanations and assumptions:");
+            blocks.add(list(explanations(verification.claims())));
+        }
+        if (!verification.uncheckedSettings().isEmpty()) {
+            blocks.add("These server settings differ from those of the search:");
+            blocks.add(list(verification.uncheckedSettings()));
+        }
+        if (!verification.searchLimits().isEmpty()) {
+            blocks.add(
+                    "Servers ignore the constraints that limited the search: %s."
+                            .formatted(escaped(String.join(", ", verification.searchLimits()))));
+        }
+        blocks.add("The claims are about the model. These parts are tested, not proved:");
+        blocks.add(list(Verification.TESTED));
+        blocks.add("These are trusted:");
+        blocks.add(list(verification.trusted()));
+        return String.join("\n\n", blocks) + "\n\n";
+    }
+
+    private static String table(List<Verification.VerifiedClaim> claims) {
+        var rows =
+                new ArrayList<>(
+                        List.of(
+                                "| claim | comment | status | covers the servers' settings |",
+                                "|---|---|---|---|"));
+        for (var claim : claims) {
+            rows.add(
+                    "| `%s` | %s | **%s** %s | %s |"
+                            .formatted(
+                                    claim.name(),
+                                    escaped(claim.comment()),
+                                    claim.status().verdict().label(),
+                                    escaped(claim.status().scope()),
+                                    claim.coversServers() ? "yes" : "no"));
+        }
+        return String.join("\n", rows);
+    }
+
+    private static List<String> explanations(List<Verification.VerifiedClaim> claims) {
+        return Multimaps.index(claims, it -> it.status().explanation()).asMap().entrySet().stream()
+                .map(group ->
+                        group.getValue().stream()
+                                .map(Verification.VerifiedClaim::name)
+                                .collect(Collectors.joining(", ", "", ": " + group.getKey())))
+                .toList();
+    }
+
+    private static String list(List<String> items) {
+        return items.stream().map(item -> "- " + escaped(item)).collect(Collectors.joining("\n"));
+    }
+
+    /// Puts text on one line, and escapes all markup except code spans.
+    private static String escaped(String text) {
+        return TABLE_MARKUP
+                .matcher(text.replaceAll("[\\s\\v]+", " "))
+                .replaceAll(match -> match.group().length() == 1 ? "\\\\$0" : "$0");
+    }
+
+    /// Returns a command line in which each path is reduced to its last name.
+    static String withoutFolders(String commandLine) {
+        var words = new ArrayList<String>();
+        for (var match : SHELL_WORD.matcher(commandLine).results().toList()) {
+            boolean isPath = !words.isEmpty() && WORDS_BEFORE_PATHS.contains(words.getLast());
+            words.add(
+                    isPath
+                            ? match.group().replaceFirst("^(\\$?')?.*[/\\\\](?=[^/'])", "$1")
+                            : match.group());
+        }
+        return String.join(" ", words);
+    }
+}

@@ -1,0 +1,154 @@
+package dev.ironwright.invariants.internal.status;
+
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.induction.inference.InferenceOutcome;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The results for one version of a model that outlast a change of bounds: its violations and
+/// proofs. A violation outranks a proof, and a proof outranks the latest search.
+///
+/// @param violations the latest violation of each claim or lemma, by name
+/// @param proofs the latest proof of each claim or lemma, by name
+/// @param modelError an error in the model's code that a proof attempt reached, with its bounds
+public record ClaimEvidence(
+        Map<String, ClaimStatus> violations,
+        Map<String, Proof> proofs,
+        Optional<String> modelError) {
+
+    public static final ClaimEvidence NONE =
+            new ClaimEvidence(Map.of(), Map.of(), Optional.empty());
+
+    /// A successful proof, and the restrictions that were requested for it.
+    public record Proof(ProofRequest.Scope scope, ProofReport report) {
+
+        public Proof {
+            assert report.isProved();
+        }
+
+        ClaimStatus status() {
+            var parameters = report.parameters();
+            var conditions =
+                    (parameters.isEmpty() ? "" : "with " + TextFormat.joinWithAnd(parameters))
+                            + scope.network().map(ClaimStatus::networkPhrase).orElse("");
+            var sentence =
+                    ("The claim holds in all executions " + conditions.strip()).strip() + ".";
+            return new ClaimStatus(
+                    ClaimVerdict.PROVED,
+                    conditions.strip(),
+                    String.join(" ", Values.prepend(sentence, report.assumptions())));
+        }
+    }
+
+    public ClaimEvidence withSearch(LivenessReport search) {
+        var evidence = this;
+        var instance = search.report().instance();
+        for (var claim : instance.model().claims()) {
+            if (ClaimStatus.of(claim.name(), search).verdict() == ClaimVerdict.VIOLATED) {
+                evidence = evidence.withViolation(claim.name(), instance);
+            }
+        }
+        return evidence;
+    }
+
+    /// Adds a reachable violation.
+    public ClaimEvidence withViolation(String claimName, Instance instance) {
+        var scope = ClaimStatus.scopeOf(instance);
+        var status =
+                new ClaimStatus(
+                        ClaimVerdict.VIOLATED,
+                        scope,
+                        (claimName + " is violated " + scope).strip() + ".");
+        return new ClaimEvidence(Values.put(violations, claimName, status), proofs, modelError);
+    }
+
+    /// Adds the violations that other evidence for the same model contains.
+    public ClaimEvidence withViolationsOf(ClaimEvidence other) {
+        var all = new TreeMap<>(violations);
+        all.putAll(other.violations);
+        return new ClaimEvidence(Collections.unmodifiableMap(all), proofs, modelError);
+    }
+
+    /// Adds the violations that an inference found at its own or other bounds.
+    public ClaimEvidence withInference(InferenceOutcome outcome, Instance instance) {
+        var evidence =
+                outcome instanceof InferenceOutcome.Violated it
+                        ? withViolation(it.property(), instance)
+                        : this;
+        for (var exploration : outcome.failedExplorations()) {
+            if (exploration.violation().isPresent()) {
+                evidence =
+                        evidence.withViolation(
+                                exploration.violation().get().property(), exploration.instance());
+            }
+        }
+        return evidence;
+    }
+
+    /// Adds the proved claims or the counterexample of a proof attempt.
+    public ClaimEvidence withProof(ProofRequest request, ProofReport report) {
+        if (report.outcome() instanceof ProofOutcome.Violated(var _, var search)) {
+            if (search.verdict() instanceof Verdict.Violated violated) {
+                return withViolation(violated.property(), search.instance());
+            }
+            var error =
+                    ("The model's code fails " + ClaimStatus.scopeOf(search.instance())).strip()
+                            + ".";
+            return new ClaimEvidence(violations, proofs, Optional.of(error));
+        }
+        var allProofs = new HashMap<>(proofs);
+        report.provedClaims()
+                .forEach(name -> allProofs.put(name, new Proof(request.scope(), report)));
+        return new ClaimEvidence(violations, Map.copyOf(allProofs), modelError);
+    }
+
+    /// Returns the status of a claim, given its status in the latest search.
+    public ClaimStatus statusOf(String claimName, ClaimStatus searched) {
+        if (searched.verdict().isFailure()) {
+            return searched;
+        }
+        var proof = proofs.get(claimName);
+        return violations.getOrDefault(claimName, proof == null ? searched : proof.status());
+    }
+
+    /// Returns a sentence for each known violation or error.
+    public List<String> failures() {
+        return Stream.concat(
+                        violations.values().stream().map(ClaimStatus::explanation),
+                        modelError.stream())
+                .toList();
+    }
+
+    /// Returns the verdict of a search, amended if it would overstate what is known.
+    public Sentence qualify(Sentence verdict, Instance instance) {
+        if (verdict.severity() == Severity.BAD) {
+            return verdict;
+        }
+        if (!failures().isEmpty()) {
+            return Sentence.bad(
+                    "Fails elsewhere: ",
+                    failures().getFirst() + " This search found no violation.");
+        }
+        boolean hasClaims =
+                instance.model().claims().stream().anyMatch(it -> ClaimKind.of(it).canBeOmitted());
+        return hasClaims || verdict.severity() != Severity.GOOD
+                ? verdict
+                : Sentence.caution("No claims: ", verdict.text());
+    }
+}

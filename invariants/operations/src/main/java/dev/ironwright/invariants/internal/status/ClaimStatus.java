@@ -1,0 +1,45 @@
+package dev.ironwright.invariants.internal.status;
+
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.model.Instance;
+
+/// The verdict on one claim, with its scope.
+///
+/// @param scope the bounds of a search or the conditions of a proof, such as `at hosts=3`
+/// @param explanation one or more sentences that explain the verdict
+public record ClaimStatus(ClaimVerdict verdict, String scope, String explanation) {
+
+    public static final ClaimStatus UNCHECKED =
+            new ClaimStatus(ClaimVerdict.NOT_CHECKED, "", "This claim has not been checked yet.");
+
+    public static final ClaimStatus NOT_APPLICABLE =
+            new ClaimStatus(
+                    ClaimVerdict.NOT_CHECKED, "", "This claim does not apply within these bounds.");
+
+    /// Returns the status that one search establishes.
+    public static ClaimStatus of(String claimName, LivenessReport search) {
+        return search.report().instance().model().claim(claimName).isEmpty()
+                ? NOT_APPLICABLE
+                : new SearchedClaim(claimName, search).status();
+    }
+
+    /// Returns the bounds and the network of an instance.
+    static String scopeOf(Instance instance) {
+        var bounds = ModelDescriptions.formatBounds(ModelDescriptions.boundValues(instance));
+        boolean hasMessages =
+                instance.model().actions().stream().anyMatch(it -> it.message().isPresent());
+        var network = hasMessages ? networkPhrase(instance.setup().network()) : "";
+        return ((bounds.isEmpty() ? "" : "at " + bounds) + network).strip();
+    }
+
+    static String networkPhrase(Network network) {
+        return " on the %s network".formatted(network.label());
+    }
+
+    /// Returns the verdict and its scope, such as `violated at hosts=5`.
+    public String summary() {
+        return (verdict.label() + " " + scope).strip();
+    }
+}

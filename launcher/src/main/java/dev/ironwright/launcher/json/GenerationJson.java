@@ -1,0 +1,73 @@
+package dev.ironwright.launcher.json;
+
+import dev.ironwright.invariants.internal.generate.GenerationResult;
+import dev.ironwright.invariants.internal.generate.Verification;
+import dev.ironwright.invariants.report.Sentence;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The output of `generate --format json`.
+public record GenerationJson(
+        String model,
+        String result,
+        String message,
+        List<String> warnings,
+        List<String> files,
+        Optional<VerificationJson> verification) {
+
+    record VerificationJson(
+            List<ClaimJson> claims,
+            List<String> failures,
+            List<String> uncheckedSettings,
+            List<String> searchLimits,
+            List<String> tested,
+            List<String> trusted)
+            implements Json.InlinedSection {
+
+        static VerificationJson of(Verification it) {
+            return new VerificationJson(
+                    Json.mapToList(it.claims(), ClaimJson::of),
+                    it.failures(),
+                    it.uncheckedSettings(),
+                    it.searchLimits(),
+                    Verification.TESTED,
+                    it.trusted());
+        }
+    }
+
+    record ClaimJson(
+            String name,
+            String kind,
+            String comment,
+            String status,
+            String scope,
+            String explanation,
+            boolean coversServers) {
+
+        static ClaimJson of(Verification.VerifiedClaim claim) {
+            var status = claim.status();
+            return new ClaimJson(
+                    claim.name(),
+                    Json.kebabCaseName(claim.kind()),
+                    claim.comment(),
+                    Json.kebabCaseName(status.verdict()),
+                    status.scope(),
+                    status.explanation(),
+                    claim.coversServers());
+        }
+    }
+
+    public static GenerationJson of(String modelName, GenerationResult result) {
+        var document = result.document();
+        return new GenerationJson(
+                modelName,
+                Json.kebabCaseName(result.status()),
+                String.join(" ", Json.mapToList(document.conclusion(), Sentence::toString)),
+                Json.mapToList(document.warnings(), Sentence::toString),
+                result.writtenProject()
+                        .map(GenerationResult.WrittenProject::filePaths)
+                        .orElse(List.of()),
+                result.verification().map(VerificationJson::of));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.ironwright.protocols.generator.internal;
+
+import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.generator.compile.MemoryLoader;
+import dev.ironwright.protocols.model.Model;
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.simulation.BusyActions;
+
+import java.util.Map;
+import java.util.Optional;
+
+/// Runs a generated project's servers in memory, to find actions that would keep them busy.
+public final class ServerTrial {
+
+    private ServerTrial() {}
+
+    /// Returns the warning of [BusyActions], if any. The project must compile.
+    public static Optional<String> warning(GeneratedProject project, Model model) {
+        return project.server()
+                .flatMap(className -> {
+                    var code = instantiate(project, className);
+                    var servers =
+                            model.within(Map.of(), Optional.empty()).hosts().stream()
+                                    .filter(host -> code.serverRoles().contains(host.role()))
+                                    .map(host -> new HostName(host.role(), host.index()))
+                                    .toList();
+                    return BusyActions.warning(
+                            code, servers, ServerParameters.startValuesOf(project));
+                });
+    }
+
+    private static HostCode instantiate(GeneratedProject project, String className) {
+        var loader =
+                new MemoryLoader(
+                        InMemory.compile(project.sources()).classes(),
+                        HostCode.class.getClassLoader());
+        try {
+            return loader.loadClass(className)
+                    .asSubclass(HostCode.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(
+                    "cannot instantiate the generated server class " + className, e);
+        }
+    }
+}
