@@ -276,11 +276,10 @@ final class PageBanner {
                         .filter(row -> row.status().verdict() == ClaimVerdict.PROVED)
                         .count();
         if (provedCount > 0) {
-            return "Proved: %d of %s of %s"
-                    .formatted(
-                            provedCount,
-                            pluralize(claimRows.size(), "claim"),
-                            modelName.getValue());
+            return provedCount == claimRows.size()
+                    ? "Proved: every claim of " + modelName.getValue()
+                    : "Proved: %d of the %d claims of %s"
+                            .formatted(provedCount, claimRows.size(), modelName.getValue());
         }
         return claimRows.stream().allMatch(row -> row.status().verdict().isSuccess())
                 ? modelName.getValue() + " satisfies all its claims within the bounds"

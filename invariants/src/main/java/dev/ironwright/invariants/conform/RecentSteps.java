@@ -10,9 +10,14 @@ import dev.ironwright.explorer.Trace.Transition;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Records;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +27,7 @@ public final class RecentSteps {
 
     private static final int MAX_SAVED_PACKETS = 50_000;
     private static final int MIN_SAVED_STEPS = 5;
+    private static final long DAY_MILLIS = 86_400_000;
 
     private final KnownHosts knownHosts;
     private final Set<Integer> loggedHostIndices;
@@ -82,6 +88,48 @@ public final class RecentSteps {
     /// @param stepNumber the one-based position of the step
     public Step.Taken step(int stepNumber) {
         return steps.get(stepNumber - 1).step;
+    }
+
+    /// Returns the numbers of the steps that involve no external client, and change nothing but
+    /// clock readings. Heartbeats are such steps.
+    public BitSet idleSteps() {
+        var servers =
+                loggedHostIndices.stream().map(knownHosts.modelInstance().hosts()::get).toList();
+        var hostStates = new ArrayList<>(initialState.hostStates());
+        var idleSteps = new BitSet();
+        for (int number = 1; number <= steps.size(); number++) {
+            var it = steps.get(number - 1);
+            var before = hostStates.set(it.hostIndex, it.nextHostState);
+            boolean isInternal =
+                    it.step.received().stream()
+                                    .allMatch(packet -> servers.contains(packet.source()))
+                            && it.step.sent().stream()
+                                    .allMatch(packet -> servers.contains(packet.destination()));
+            idleSteps.set(
+                    number,
+                    isInternal && differOnlyInTimes(before, it.nextHostState, it.timestampMillis));
+        }
+        return idleSteps;
+    }
+
+    private static boolean differOnlyInTimes(
+            @Nullable Object before, @Nullable Object after, long nowMillis) {
+        if (Objects.equals(before, after)) {
+            return true;
+        }
+        if (after instanceof Record && before != null && before.getClass() == after.getClass()) {
+            return Records.components(after.getClass()).stream()
+                    .allMatch(field ->
+                            differOnlyInTimes(
+                                    Records.get(field, before),
+                                    Records.get(field, after),
+                                    nowMillis));
+        }
+        // A log without timestamps has the time 0.
+        return after instanceof Long time
+                && nowMillis > DAY_MILLIS
+                && time > nowMillis - DAY_MILLIS
+                && time < nowMillis + DAY_MILLIS;
     }
 
     /// Returns a trace of selected steps, which is cheap enough to draw often. Its states

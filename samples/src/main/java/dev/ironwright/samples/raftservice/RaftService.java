@@ -88,4 +88,28 @@ public final class RaftService
             return true;
         }
     }
+
+    /// Draws a server's role, term and progress.
+    record ServerPicture(At<Server> server) implements Picture {
+        @Override
+        public Shape shape() {
+            var state = server.state();
+            var role =
+                    switch (state.part()) {
+                        case Part.Leader _ -> "LEADER";
+                        case Part.Candidate _ -> "CANDIDATE";
+                        case Part.PreCandidate _ -> "PRE-CANDIDATE";
+                        case Part.Follower _, Part.CatchingUp _ -> "FOLLOWER";
+                    };
+            return column(
+                    row(
+                            box(role).colour(state.term()).strong(state.leads()),
+                            text("term " + state.term())),
+                    text(
+                            "committed "
+                                    + state.commitIndex()
+                                    + ", keys "
+                                    + state.store().values().size()));
+        }
+    }
 }

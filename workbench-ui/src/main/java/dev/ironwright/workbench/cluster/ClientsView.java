@@ -3,7 +3,6 @@ package dev.ironwright.workbench.cluster;
 import atlantafx.base.theme.Styles;
 
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.Panes;
 
 import javafx.beans.binding.Bindings;
 import javafx.collections.FXCollections;
@@ -49,18 +48,10 @@ final class ClientsView extends VBox {
         VBox.setVgrow(responseList, Priority.ALWAYS);
         getChildren()
                 .addAll(
-                        createHeader(),
                         requestRow,
                         createLoadControls(model),
                         createTrafficLabel(model),
                         responseList);
-        disableProperty().bind(model.acceptsRequests().not());
-    }
-
-    private static HBox createHeader() {
-        var header = new HBox(Panes.headingLabel("Clients"));
-        header.setAlignment(Pos.CENTER_LEFT);
-        return header;
     }
 
     private static HBox createLoadControls(ClusterViewModel model) {

@@ -11,7 +11,6 @@ import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -52,9 +51,7 @@ public final class ClusterView extends StackPane {
                         "Press F10 to run the model as local servers. You can then"
                                 + " stop a server, watch the others react, and explore from any"
                                 + " step.");
-        var serversPane = new SplitPane(new ServersView(model), new ClientsView(model));
-        serversPane.setOrientation(Orientation.VERTICAL);
-        serversPane.setDividerPositions(0.65);
+        var serversPane = new ServersView(model, palette);
         serversPane.setMinWidth(300);
         var stepsPane = new StepsPane(model.stepsViewModel(), palette, exploreCommand, openTrace);
         stepsPane.setMinWidth(360);

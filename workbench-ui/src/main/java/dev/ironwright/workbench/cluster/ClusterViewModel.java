@@ -19,7 +19,10 @@ import javafx.beans.property.StringProperty;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Starts and stops a local cluster, sends it requests and polls its servers' status.
@@ -44,6 +47,9 @@ public final class ClusterViewModel {
     private Optional<ServerCluster> cluster = Optional.empty();
     private boolean pollInProgress;
 
+    /// When the user stopped or started each server, until a poll reports the change.
+    private final Map<String, Long> toggleTimes = new HashMap<>();
+
     /// The lifecycle phase of the cluster.
     public enum Phase {
         NONE,
@@ -63,7 +69,7 @@ public final class ClusterViewModel {
         return phase.getReadOnlyProperty();
     }
 
-    /// Why the cluster failed to start, or an empty string.
+    /// Why the cluster failed to start, a warning about it, or an empty string.
     public ReadOnlyStringProperty startupErrorProperty() {
         return startupError.getReadOnlyProperty();
     }
@@ -141,8 +147,9 @@ public final class ClusterViewModel {
         }
         startupError.set("");
         responseLog.set(List.of());
-        modelName.set(configuredModel.modelNameOrPath());
+        modelName.set(ConfiguredModel.shortName(configuredModel.modelNameOrPath()));
         stepsViewModel.reset(configuredModel);
+        toggleTimes.clear();
         phase.set(Phase.STARTING);
         threads.submit(
                 connectTask,
@@ -159,6 +166,7 @@ public final class ClusterViewModel {
             stop();
             return;
         }
+        startedCluster.warning().ifPresent(text -> startupError.set("Warning: " + text));
         phase.set(Phase.RUNNING);
         pollServers();
     }
@@ -214,7 +222,7 @@ public final class ClusterViewModel {
                 status -> {
                     pollInProgress = false;
                     if (phase.get() == Phase.RUNNING) {
-                        servers.set(status.servers());
+                        showServers(status.servers());
                         traffic.set(status.traffic());
                     }
                 },
@@ -224,10 +232,26 @@ public final class ClusterViewModel {
                 });
     }
 
+    private void showServers(List<ServerStatus> statuses) {
+        for (var server : statuses) {
+            boolean wasStopped =
+                    servers.get().stream()
+                            .anyMatch(it -> it.name().equals(server.name()) && !it.isRunning());
+            if (wasStopped == server.isRunning()) {
+                stepsViewModel.onServerToggled(
+                        server.name(),
+                        Objects.requireNonNullElse(
+                                toggleTimes.remove(server.name()), System.currentTimeMillis()));
+            }
+        }
+        servers.set(statuses);
+    }
+
     private record ClusterStatus(List<ServerStatus> servers, TrafficStatistics traffic) {}
 
     /// Stops a server that runs, and starts one that does not.
     public void toggleServer(ServerStatus server) {
+        toggleTimes.put(server.name(), System.currentTimeMillis());
         cluster.ifPresent(activeCluster ->
                 threads.submit(
                         () -> {

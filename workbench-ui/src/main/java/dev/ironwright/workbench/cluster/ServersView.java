@@ -1,40 +1,72 @@
 package dev.ironwright.workbench.cluster;
 
+import atlantafx.base.theme.Styles;
+
+import dev.ironwright.protocols.Shape;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.explore.hosts.ShapeNodeFactory;
 import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
+import dev.ironwright.workbench.theme.Palette;
 import dev.ironwright.workbench.trace.detail.StateView;
 
 import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Orientation;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.SplitPane;
+import javafx.scene.control.Tab;
+import javafx.scene.control.TabPane;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Lists the cluster's servers and shows the selected server's state at the selected step.
-final class ServersView extends VBox {
+/// Shows a card for each server, above the clients and the selected server's state.
+final class ServersView extends SplitPane {
+
+    private static final int MAX_PICTURE_PARTS = 12;
 
     private final ClusterViewModel viewModel;
-    private final VBox serverRows = new VBox();
+    private final VBox cards = new VBox(6);
+    private final ObservableValue<Palette> palette;
     private final ReadOnlyStringWrapper selectedServerName = new ReadOnlyStringWrapper("");
     private final Label lastOutputLabel = new Label();
     private final ToggleGroup selectionGroup = new ToggleGroup();
-    private final Map<String, ServerRow> rowsByName = new LinkedHashMap<>();
+    private final Map<String, ServerCard> cardsByName = new LinkedHashMap<>();
 
-    ServersView(ClusterViewModel viewModel) {
+    ServersView(ClusterViewModel viewModel, ObservableValue<Palette> palette) {
+        this.palette = palette;
         this.viewModel = viewModel;
-        serverRows.getStyleClass().add("server-rows");
+        cards.getStyleClass().add("server-rows");
         lastOutputLabel.setId("last-words");
         lastOutputLabel.setWrapText(true);
+        lastOutputLabel.setMaxWidth(Double.MAX_VALUE);
         lastOutputLabel.setMinHeight(USE_PREF_SIZE);
         lastOutputLabel.getStyleClass().add("claims-remark");
         var stateView =
                 new StateView(viewModel.stepsViewModel().traceViewModel(), selectedServerName);
         VBox.setVgrow(stateView, Priority.ALWAYS);
-        getChildren().addAll(serverRows, lastOutputLabel, stateView);
+        var cardsPane = new ScrollPane(cards);
+        cardsPane.setFitToWidth(true);
+        var clientsTab = new Tab("Clients", new ClientsView(viewModel));
+        var tabs = new TabPane(clientsTab, new Tab("State", new VBox(lastOutputLabel, stateView)));
+        tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
+        tabs.getStyleClass().add(Styles.DENSE);
+        clientsTab.disableProperty().bind(viewModel.acceptsRequests().not());
+        clientsTab
+                .disableProperty()
+                .subscribe(hasNoClients -> tabs.getSelectionModel().select(hasNoClients ? 1 : 0));
+        setOrientation(Orientation.VERTICAL);
+        getItems().addAll(cardsPane, tabs);
+        setDividerPositions(0.6);
+        viewModel.stepsViewModel().picturesProperty().subscribe(_ -> showPictures());
+        palette.subscribe(_ -> showPictures());
         viewModel.serversProperty().subscribe(this::showServers);
         viewModel
                 .stepsViewModel()
@@ -65,24 +97,55 @@ final class ServersView extends VBox {
         }
     }
 
+    /// Omits the middle of long rows and columns, because a server's log grows without bound.
+    private static Shape shortened(Shape shape) {
+        var parts = new ArrayList<>(shape.parts());
+        if (parts.size() > MAX_PICTURE_PARTS) {
+            parts.subList(2, parts.size() - MAX_PICTURE_PARTS + 2).clear();
+            parts.set(1, Shape.of(Shape.Form.TEXT, "…", List.of()));
+        }
+        return new Shape(
+                shape.form(),
+                shape.label(),
+                Values.map(parts, ServersView::shortened),
+                shape.colour(),
+                shape.filled(),
+                shape.place());
+    }
+
+    private void showPictures() {
+        var factory = ShapeNodeFactory.of(palette.getValue());
+        viewModel
+                .stepsViewModel()
+                .picturesProperty()
+                .get()
+                .forEach((name, shape) -> {
+                    var card = cardsByName.get(name);
+                    if (card != null) {
+                        card.showPicture(factory.createNode(shortened(shape)));
+                    }
+                });
+    }
+
     private void showServers(List<ServerStatus> servers) {
         var serverNames = servers.stream().map(ServerStatus::name).toList();
-        if (!serverNames.equals(List.copyOf(rowsByName.keySet()))) {
-            rowsByName.clear();
+        if (!serverNames.equals(List.copyOf(cardsByName.keySet()))) {
+            cardsByName.clear();
             selectionGroup.getToggles().clear();
             servers.forEach(server ->
-                    rowsByName.put(
+                    cardsByName.put(
                             server.name(),
-                            new ServerRow(server, selectionGroup, viewModel::toggleServer)));
-            serverRows.getChildren().setAll(rowsByName.values());
+                            new ServerCard(server, selectionGroup, viewModel::toggleServer)));
+            cards.getChildren().setAll(cardsByName.values());
+            showPictures();
             selectionGroup.getToggles().stream()
                     .findFirst()
                     .ifPresent(selectionGroup::selectToggle);
         }
         for (var server : servers) {
-            var row = rowsByName.get(server.name());
-            if (row != null) {
-                row.showStatus(server);
+            var card = cardsByName.get(server.name());
+            if (card != null) {
+                card.showStatus(server);
             }
             var toggle = selectionGroup.getSelectedToggle();
             if (toggle != null && server.name().equals(toggle.getUserData())) {

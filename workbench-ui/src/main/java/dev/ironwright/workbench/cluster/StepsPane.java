@@ -10,6 +10,8 @@ import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.SetChangeListener;
 import javafx.geometry.Insets;
@@ -19,6 +21,7 @@ import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -40,6 +43,7 @@ final class StepsPane extends VBox {
 
     private static final int MAX_DETAILS_HEIGHT = 120;
 
+    private final BooleanProperty showsDetails = new SimpleBooleanProperty();
     private final StepsViewModel viewModel;
     private final ControlledTraceViewModel traceViewModel;
 
@@ -93,13 +97,16 @@ final class StepsPane extends VBox {
         var menu = new MenuButton("Actions");
         menu.setId("shown-actions");
         menu.setTooltip(Buttons.createTooltip("Select the actions to show"));
+        var idleItem = new CheckMenuItem("Heartbeats and other idle steps");
+        idleItem.selectedProperty().bindBidirectional(viewModel.showsIdleStepsProperty());
         Runnable refreshView =
-                () ->
-                        menu.getItems()
-                                .setAll(
-                                        viewModel.actionNamesProperty().get().stream()
-                                                .map(this::createActionItem)
-                                                .toList());
+                () -> {
+                    menu.getItems().setAll(idleItem, new SeparatorMenuItem());
+                    viewModel
+                            .actionNamesProperty()
+                            .get()
+                            .forEach(name -> menu.getItems().add(createActionItem(name)));
+                };
         viewModel.actionNamesProperty().subscribe(refreshView);
         viewModel.hiddenActions().addListener((SetChangeListener<String>) _ -> refreshView.run());
         refreshView.run();
@@ -130,7 +137,7 @@ final class StepsPane extends VBox {
         pane.setFitToWidth(true);
         pane.prefHeightProperty().bind(Bindings.min(label.heightProperty(), MAX_DETAILS_HEIGHT));
         pane.setMinHeight(USE_PREF_SIZE);
-        pane.visibleProperty().bind(label.textProperty().isNotEmpty());
+        pane.visibleProperty().bind(label.textProperty().isNotEmpty().and(showsDetails));
         pane.managedProperty().bind(pane.visibleProperty());
         return pane;
     }
@@ -146,7 +153,15 @@ final class StepsPane extends VBox {
                         "Open the trace",
                         () -> viewModel.counterexampleProperty().get().ifPresent(onOpenTrace));
         openTraceLink.setId("open-difference");
-        var row = new HBox(8, verdictLabel, openTraceLink);
+        var detailsLink =
+                Buttons.linkButton(
+                        "Limits of this check", () -> showsDetails.set(!showsDetails.get()));
+        viewModel
+                .conformanceProperty()
+                .subscribe(it ->
+                        Panes.setShown(detailsLink, !ConformanceSummary.details(it).isEmpty()));
+        viewModel.counterexampleProperty().subscribe(it -> showsDetails.set(it.isPresent()));
+        var row = new HBox(8, verdictLabel, detailsLink, openTraceLink);
         row.setAlignment(Pos.CENTER_LEFT);
         Runnable refreshView =
                 () -> {
@@ -205,6 +220,9 @@ final class StepsPane extends VBox {
                         detailLabel.setText(step.messageDetail());
                         diagram.setAccessibleText(
                                 titleLabel.getText() + "\n" + step.messageDetail());
+                    } else {
+                        titleLabel.setText("");
+                        detailLabel.setText("");
                     }
                 };
         traceViewModel.selectedStateIndexProperty().subscribe(refreshView);

@@ -6,13 +6,13 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.conform.ConformanceResult;
 import dev.ironwright.invariants.conform.RecentSteps;
 import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.protocols.Shape;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.ConformanceProgress;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.ControlledTraceViewModel;
-import dev.ironwright.workbench.trace.ControlledTraceViewModel.TraceContent;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.property.BooleanProperty;
@@ -27,12 +27,13 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableSet;
 import javafx.collections.SetChangeListener;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /// Holds a running cluster's recent steps, either updating live or frozen at a selected step.
 public final class StepsViewModel {
@@ -63,58 +64,13 @@ public final class StepsViewModel {
     private final BackgroundJob<Void> redrawJob;
     private boolean redrawInProgress;
 
-    /// The display data for the recent steps, after filtering by action.
-    ///
-    /// @param visibleStepNumbers the numbers of the visible steps
-    /// @param selectedRow the 1-based position of the selected step in `visibleStepNumbers`
-    private record DiagramFrame(
-            RecentSteps recentSteps,
-            List<Integer> visibleStepNumbers,
-            int selectedRow,
-            Set<String> actionNames,
-            TraceContent diagramContent) {
+    /// The number of steps that the current frame accounts for, including omitted idle ones.
+    private long seenStepCount;
 
-        static DiagramFrame of(
-                RecentSteps recentSteps, Set<String> hiddenActions, int selectedStepNumber) {
-            var allStepNumbers = IntStream.rangeClosed(1, recentSteps.size()).boxed().toList();
-            var visibleStepNumbers =
-                    allStepNumbers.stream()
-                            .filter(it -> !hiddenActions.contains(actionName(recentSteps, it)))
-                            .toList();
-            int selectedRow =
-                    (int)
-                            visibleStepNumbers.stream()
-                                    .filter(stepNumber -> stepNumber <= selectedStepNumber)
-                                    .count();
-            var actionNames = new TreeSet<String>();
-            allStepNumbers.forEach(
-                    stepNumber -> actionNames.add(actionName(recentSteps, stepNumber)));
-            var diagramContent =
-                    TraceContent.ofPartialTrace(
-                            recentSteps.instanceWithClients(),
-                            recentSteps.outlineTrace(visibleStepNumbers),
-                            selectedRow);
-            var initialStateTitle =
-                    recentSteps.omittedStepCount() == 0
-                            ? "Servers started"
-                            : "%,d earlier steps".formatted(recentSteps.omittedStepCount());
-            return new DiagramFrame(
-                    recentSteps,
-                    visibleStepNumbers,
-                    selectedRow,
-                    actionNames,
-                    diagramContent.withInitialTitle(initialStateTitle));
-        }
-
-        private static String actionName(RecentSteps recentSteps, int stepNumber) {
-            return recentSteps.step(stepNumber).action().getClass().getSimpleName();
-        }
-
-        /// Returns the number of the step in a row, or 0 for the row of the initial state.
-        int stepNumber(int row) {
-            return row == 0 ? 0 : visibleStepNumbers.get(row - 1);
-        }
-    }
+    private final BooleanProperty showsIdleSteps = new SimpleBooleanProperty();
+    private final List<DiagramFrame.ServerToggle> serverToggles = new ArrayList<>();
+    private final ReadOnlyObjectWrapper<Map<String, Shape>> pictures =
+            new ReadOnlyObjectWrapper<>(Map.of());
 
     StepsViewModel(Threads threads) {
         this.threads = threads;
@@ -126,10 +82,36 @@ public final class StepsViewModel {
                 redrawShownSteps();
             }
         });
-        hiddenActions.addListener((SetChangeListener<String>) _ -> applyHiddenActions());
+        hiddenActions.addListener((SetChangeListener<String>) _ -> applyOptions());
+        showsIdleSteps.subscribe(this::applyOptions);
     }
 
-    private void applyHiddenActions() {
+    /// Whether heartbeats and other [idle steps][RecentSteps#idleSteps] are shown.
+    public BooleanProperty showsIdleStepsProperty() {
+        return showsIdleSteps;
+    }
+
+    /// The picture of each server after the selected step, by name.
+    public ReadOnlyObjectProperty<Map<String, Shape>> picturesProperty() {
+        return pictures.getReadOnlyProperty();
+    }
+
+    /// Starts or ends a server's fault band.
+    void onServerToggled(String serverName, long epochMillis) {
+        serverToggles.add(new DiagramFrame.ServerToggle(serverName, epochMillis));
+        applyOptions();
+    }
+
+    /// An idle step may be the one that failed, so all are shown after a failure.
+    private DiagramFrame.Options options() {
+        boolean hasFailed = conformance.get().flatMap(ConformanceProgress::failure).isPresent();
+        return new DiagramFrame.Options(
+                Set.copyOf(hiddenActions),
+                showsIdleSteps.get() || hasFailed,
+                List.copyOf(serverToggles));
+    }
+
+    private void applyOptions() {
         if (liveUpdatesEnabled.get()) {
             conformance.get().ifPresent(this::drawLatestSteps);
         } else {
@@ -139,7 +121,12 @@ public final class StepsViewModel {
 
     /// Redraws the steps that are shown, keeps the selection, and discards any pending redraw.
     private void redrawShownSteps() {
-        currentFrame.ifPresent(it -> drawSteps(it.recentSteps, it.stepNumber(selectedRow())));
+        var options = options();
+        int row = selectedRow();
+        currentFrame.ifPresent(it ->
+                draw(
+                        () -> DiagramFrame.of(it.recentSteps(), options, it.stepNumber(row)),
+                        seenStepCount));
     }
 
     private int selectedRow() {
@@ -168,7 +155,7 @@ public final class StepsViewModel {
                 .ifPresent(it ->
                         hiddenActions.add(
                                 DiagramFrame.actionName(
-                                        it.recentSteps, it.stepNumber(selectedRow()))));
+                                        it.recentSteps(), it.stepNumber(selectedRow()))));
     }
 
     /// The actions that were seen since the servers began.
@@ -213,6 +200,8 @@ public final class StepsViewModel {
         errorMessage.set("");
         actionNames.set(Set.of());
         hasSteps.set(false);
+        serverToggles.clear();
+        pictures.set(Map.of());
         traceViewModel.clear();
         liveUpdatesEnabled.set(true);
     }
@@ -249,7 +238,15 @@ public final class StepsViewModel {
         latestProgress = Optional.of(progress);
         traceViewModel.setEndsInViolation(
                 progress.failure().filter(StepsViewModel::endsInFailedStep).isPresent());
-        drawSteps(recentSteps, recentSteps.size());
+        var options = options();
+        var previous = currentFrame;
+        long previousCount = seenStepCount;
+        draw(
+                () ->
+                        previous.map(it -> it.advancedTo(recentSteps, previousCount, options))
+                                .orElseGet(() ->
+                                        DiagramFrame.of(recentSteps, options, recentSteps.size())),
+                recentSteps.omittedStepCount() + recentSteps.size());
     }
 
     /// A rejected step is shown only if its line identifies it.
@@ -260,19 +257,19 @@ public final class StepsViewModel {
                                 > it.coverage().acceptedStepCount());
     }
 
-    /// Redraws the sequence diagram in the background, and selects step `stepNumber`. If the user
-    /// has hidden that step's action, the closest earlier visible step is selected.
-    private void drawSteps(RecentSteps recentSteps, int stepNumber) {
-        var hiddenActionsCopy = Set.copyOf(hiddenActions);
+    /// Computes a frame in the background, and shows it.
+    private void draw(Threads.Task<DiagramFrame> task, long stepCount) {
         redrawInProgress = true;
         redrawJob.start(
-                () -> DiagramFrame.of(recentSteps, hiddenActionsCopy, stepNumber),
+                task,
                 frame -> {
                     redrawInProgress = false;
                     currentFrame = Optional.of(frame);
+                    seenStepCount = stepCount;
+                    pictures.set(frame.pictures());
                     hasSteps.set(true);
-                    addActions(frame.actionNames);
-                    traceViewModel.show(frame.diagramContent, frame.selectedRow);
+                    addActions(frame.actionNames());
+                    traceViewModel.show(frame.diagramContent(), frame.selectedRow());
                 },
                 failure -> {
                     redrawInProgress = false;
@@ -294,7 +291,7 @@ public final class StepsViewModel {
     /// selection changes immediately, because the user's next command refers to it.
     private void selectRow(int row) {
         liveUpdatesEnabled.set(false);
-        currentFrame.ifPresent(it -> traceViewModel.show(it.diagramContent, row));
+        currentFrame.ifPresent(it -> traceViewModel.show(it.diagramContent(), row));
         redrawShownSteps();
     }
 
@@ -304,7 +301,7 @@ public final class StepsViewModel {
                 .filter(_ -> selectedRow() > 0)
                 .map(it ->
                         OptionalLong.of(
-                                it.recentSteps.timestampMillis(it.stepNumber(selectedRow()))))
+                                it.recentSteps().timestampMillis(it.stepNumber(selectedRow()))))
                 .orElse(OptionalLong.empty());
     }
 
@@ -314,10 +311,10 @@ public final class StepsViewModel {
             int stepNumber = it.stepNumber(selectedRow());
             liveUpdatesEnabled.set(false);
             threads.submit(
-                    () -> it.recentSteps.traceEndingAt(stepNumber, MAX_TRACE_LENGTH),
+                    () -> it.recentSteps().traceEndingAt(stepNumber, MAX_TRACE_LENGTH),
                     steps ->
                             explorationStarter.startExploration(
-                                    configuredModelFor(it.recentSteps.instanceWithClients()),
+                                    configuredModelFor(it.recentSteps().instanceWithClients()),
                                     steps));
         });
     }

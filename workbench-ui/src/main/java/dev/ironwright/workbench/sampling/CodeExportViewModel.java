@@ -200,6 +200,10 @@ public final class CodeExportViewModel {
                 hasFailed ? Severity.BAD : conclusion.getFirst().severity(),
                 model.name() + " · " + summary,
                 conclusion.getLast().toString(),
-                "");
+                "",
+                outcome.document().warnings().stream()
+                        .findFirst()
+                        .map(Sentence::toString)
+                        .orElse(""));
     }
 }

@@ -13,6 +13,7 @@ import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.ServerProcesses;
+import dev.ironwright.runtime.simulation.BusyActions;
 
 import org.HdrHistogram.Histogram;
 
@@ -39,6 +40,7 @@ final class LocalServerCluster implements ServerCluster {
     private final ServerProcesses processes;
     private final Optional<Client> client;
     private final StepLogFollower logFollower;
+    private final Optional<String> warning;
 
     /// A shutdown hook that stops the servers.
     private final Thread shutdownHook;
@@ -54,7 +56,9 @@ final class LocalServerCluster implements ServerCluster {
             Path tempFolder,
             ServerProcesses processes,
             Optional<Client> client,
-            StepLogFollower logFollower) {
+            StepLogFollower logFollower,
+            Optional<String> warning) {
+        this.warning = warning;
         this.tempFolder = tempFolder;
         this.processes = processes;
         shutdownHook = new Thread(processes::close, "cluster-shutdown");
@@ -89,8 +93,11 @@ final class LocalServerCluster implements ServerCluster {
                                 instance,
                                 configuration.log().orElseThrow(),
                                 configuration.servers().size());
+                var warning =
+                        BusyActions.warning(
+                                hostCode, configuration.servers(), configuration.parameters());
                 logFollower.start();
-                return new LocalServerCluster(tempFolder, processes, client, logFollower);
+                return new LocalServerCluster(tempFolder, processes, client, logFollower, warning);
             } catch (IOException | RuntimeException e) {
                 processes.close();
                 throw e;
@@ -122,6 +129,11 @@ final class LocalServerCluster implements ServerCluster {
     }
 
     @Override
+    public Optional<String> warning() {
+        return warning;
+    }
+
+    @Override
     public List<ServerStatus> serverStatuses() {
         return processes.configuration().servers().stream().map(this::serverStatus).toList();
     }
@@ -137,7 +149,10 @@ final class LocalServerCluster implements ServerCluster {
                 isRunning ? "" : lastOutput(host),
                 status.map(fields -> fields.get("problem"))
                         .map(JsonElement::getAsString)
-                        .orElse(""));
+                        .orElse(""),
+                status.map(fields -> fields.get("leader"))
+                        .filter(JsonElement::getAsBoolean)
+                        .isPresent());
     }
 
     private static long residentMegabytes(JsonObject status) {

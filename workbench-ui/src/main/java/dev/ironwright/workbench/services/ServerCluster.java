@@ -36,16 +36,23 @@ public interface ServerCluster extends AutoCloseable {
     /// @param residentMegabytes its resident memory, or 0 if unknown
     /// @param lastOutput its last output before it exited
     /// @param problem the reason why a responsive server is not serving, or an empty string
+    /// @param isLeader whether it leads a responsive majority; always false without `@Replicated`
     record ServerStatus(
             String name,
             boolean isRunning,
             boolean isResponsive,
             long residentMegabytes,
             String lastOutput,
-            String problem) {}
+            String problem,
+            boolean isLeader) {}
 
     /// Throughput and latency as measured by the clients.
     record TrafficStatistics(long requestsPerSecond, double p50Millis, double p99Millis) {}
+
+    /// Returns a warning about actions that would run without pause.
+    default Optional<String> warning() {
+        return Optional.empty();
+    }
 
     /// All servers, in order.
     List<ServerStatus> serverStatuses();

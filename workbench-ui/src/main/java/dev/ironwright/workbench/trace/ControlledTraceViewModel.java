@@ -47,13 +47,12 @@ public final class ControlledTraceViewModel extends AbstractTraceSelection {
         }
 
         /// Formats a trace that contains only some of a running cluster's steps.
-        public static TraceContent ofPartialTrace(
-                Instance instance, Trace trace, int selectedIndex) {
+        public static TraceContent ofPartialTrace(ManualExecution execution, int selectedIndex) {
             return of(
-                    instance,
-                    trace,
+                    execution.instance(),
+                    execution.trace(),
                     selectedIndex,
-                    SequenceDiagramBuilder.ofPartialTrace(trace, instance));
+                    SequenceDiagramBuilder.ofPartialTrace(execution));
         }
 
         private static TraceContent of(

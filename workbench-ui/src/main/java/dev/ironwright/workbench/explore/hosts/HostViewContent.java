@@ -2,11 +2,13 @@ package dev.ironwright.workbench.explore.hosts;
 
 import com.google.common.base.Ascii;
 
+import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.picture.StatePictures;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Shape;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
 import dev.ironwright.workbench.explore.steps.AvailableSteps;
 
@@ -14,14 +16,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The contents of the host view in one state.
 ///
 /// @param cards the hosts in order, followed by the shared variables and other pictured values
 /// @param packetLabels a short picture of each packet in flight
-record HostViewContent(
+public record HostViewContent(
         List<CardContent> cards,
         List<AvailableSteps.PendingPacket> packetsInFlight,
         Map<Packet<?>, Shape> packetLabels) {
@@ -83,6 +87,19 @@ record HostViewContent(
         var packetLabels = new HashMap<>(pictures.packetShapes());
         packets.forEach(packet -> packetLabels.computeIfAbsent(packet, _ -> defaultLabel(packet)));
         return new HostViewContent(cards, packetsInFlight, packetLabels);
+    }
+
+    /// Returns the picture on each host's card, by name. Call it in the background.
+    public static Map<String, Shape> hostPictures(Instance instance, GlobalState state) {
+        var shapes = StatePictures.drawWithPackets(instance, state, List.of()).hostShapes();
+        return state.hosts().stream()
+                .collect(
+                        Collectors.toMap(
+                                host -> host.id().toString(),
+                                host ->
+                                        Objects.requireNonNullElseGet(
+                                                shapes.get(host.id()),
+                                                () -> defaultPicture(host.state()))));
     }
 
     /// Returns a text label for the packet's message. Long identifiers are abbreviated, to

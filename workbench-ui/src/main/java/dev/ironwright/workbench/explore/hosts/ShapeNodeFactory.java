@@ -18,16 +18,16 @@ import java.util.stream.Stream;
 
 /// Builds the nodes for a model's [Shape] in the host view. Unlike the exported picture, its rows
 /// wrap to the width of a host's card.
-record ShapeNodeFactory(PictureColours colours) {
+public record ShapeNodeFactory(PictureColours colours) {
     /// A field whose name is long enough to crowd out its value.
     private static final Pattern LONG_NAMED_FIELD =
             Pattern.compile("(\\p{javaJavaIdentifierPart}{12,}): (.+)");
 
-    static ShapeNodeFactory of(Palette palette) {
+    public static ShapeNodeFactory of(Palette palette) {
         return new ShapeNodeFactory(palette.isDark() ? PictureColours.DARK : PictureColours.LIGHT);
     }
 
-    Region createNode(Shape shape) {
+    public Region createNode(Shape shape) {
         var childNodes =
                 shape.parts().stream()
                         .filter(it -> it.form() != Shape.Form.NOTHING)

@@ -103,9 +103,14 @@ public final class SequenceDiagramBuilder {
 
     /// Returns the diagram of selected steps of a running system, in which each packet is
     /// received once. The packets of the first state have a known sender but no known sending
-    /// step.
-    public static SequenceDiagram ofPartialTrace(Trace trace, Instance instance) {
-        return new SequenceDiagramBuilder(trace, instance, true, Optional.empty()).build();
+    /// step. Runs the model's pictures.
+    public static SequenceDiagram ofPartialTrace(ManualExecution execution) {
+        var trace = execution.trace();
+        var instance = execution.instance();
+        return new SequenceDiagramBuilder(trace, instance, true, Optional.empty())
+                .build()
+                .withEvents(
+                        DiagramEventsBuilder.of(execution, RoleChange.findAll(instance, trace)));
     }
 
     private SequenceDiagram build() {

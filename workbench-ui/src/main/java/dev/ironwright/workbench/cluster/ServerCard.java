@@ -7,21 +7,26 @@ import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
 import dev.ironwright.workbench.theme.Icons;
 
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 import java.util.function.Consumer;
 
-/// Shows one server's status and its start or stop button. The row is updated in place so that
-/// a refresh cannot swallow a click.
-final class ServerRow extends HBox {
+/// Shows one server's status, its picture, and its start or stop button. The card is updated in
+/// place so that a refresh cannot swallow a click.
+final class ServerCard extends VBox {
+
+    private final Label leaderLabel = new Label("LEADER");
 
     private final FontIcon statusIcon = Icons.of(Feather.CIRCLE);
     private final Label summaryLabel = new Label();
@@ -29,7 +34,7 @@ final class ServerRow extends HBox {
     private final Button startStopButton;
     private ServerStatus server;
 
-    ServerRow(
+    ServerCard(
             ServerStatus server, ToggleGroup selectionGroup, Consumer<ServerStatus> onStartOrStop) {
         this.server = server;
         nameButton = new ToggleButton(server.name(), statusIcon);
@@ -50,10 +55,22 @@ final class ServerRow extends HBox {
         summaryLabel.getStyleClass().add("badge-quiet");
         nameButton.setMinWidth(USE_PREF_SIZE);
         startStopButton.setMinWidth(USE_PREF_SIZE);
-        setAlignment(Pos.CENTER_LEFT);
-        getStyleClass().add("server-row");
-        getChildren().addAll(nameButton, summaryLabel, Panes.spacer(), startStopButton);
+        leaderLabel.setId("leader-" + server.name());
+        leaderLabel.getStyleClass().add("server-leader");
+        leaderLabel.setMinWidth(USE_PREF_SIZE);
+        var header =
+                new HBox(nameButton, leaderLabel, summaryLabel, Panes.spacer(), startStopButton);
+        header.setAlignment(Pos.CENTER_LEFT);
+        header.getStyleClass().add("server-row");
+        getStyleClass().add("host-card");
+        setOnMouseClicked(_ -> nameButton.setSelected(true));
+        getChildren().addAll(header, new Region());
         showStatus(server);
+    }
+
+    void showPicture(Region picture) {
+        picture.getStyleClass().add("host-picture");
+        getChildren().set(1, picture);
     }
 
     private static String summary(ServerStatus status) {
@@ -68,17 +85,23 @@ final class ServerRow extends HBox {
                 : status.problem();
     }
 
-    /// Brings the row up to date.
+    /// Brings the card up to date.
     void showStatus(ServerStatus newStatus) {
         if (newStatus.isRunning() != server.isRunning()) {
             startStopButton.setDisable(false);
         }
         server = newStatus;
+        Panes.setShown(leaderLabel, newStatus.isLeader());
+        pseudoClassStateChanged(PseudoClass.getPseudoClass("stopped"), !newStatus.isRunning());
+        pseudoClassStateChanged(PseudoClass.getPseudoClass("leader"), newStatus.isLeader());
         boolean isServing = newStatus.isRunning() && newStatus.problem().isEmpty();
         statusIcon.getStyleClass().setAll("ikonli-font-icon", isServing ? "icon-good" : "icon-bad");
         summaryLabel.setText(summary(newStatus));
         nameButton.setAccessibleText(
-                newStatus.name() + ", " + (newStatus.isRunning() ? "running" : "stopped"));
+                newStatus.name()
+                        + ", "
+                        + (newStatus.isRunning() ? "running" : "stopped")
+                        + (newStatus.isLeader() ? ", leader" : ""));
         startStopButton.setText(newStatus.isRunning() ? "Stop" : "Start");
         startStopButton.setAccessibleText(startStopButton.getText() + " " + newStatus.name());
         ((FontIcon) startStopButton.getGraphic())
