@@ -20,8 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -166,6 +170,44 @@ class RedisServicesTest {
         assertArrayEquals(
                 replies.toString().split("\r\n", -1),
                 exchange(commands.toString()).split("\r\n", -1));
+    }
+
+    @Tag("integration")
+    @Test
+    void fullStoreRejectsWholeCommandsUntilAKeyIsDeleted() throws Exception {
+        generate("raft-service");
+        configure("set.maxStoreBytes = 300");
+        restart();
+        var replies =
+                exchange("SET a 1\nMSET b 1 c 1\nEXISTS b\nINCR b\nSET c 1\nDEL a\nSET c 1\n");
+        assertEquals("+OK -OOM :0 :1 -OOM :1 +OK ", replies.replaceAll("( .*)?\r\n", " "));
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void stoppingServerAnswersItsCommandOrReportsAnUnknownOutcome(boolean hasQuorum)
+            throws Exception {
+        generate("raft-service");
+        configure("");
+        restart();
+        try (var socket =
+                new Socket(LOOPBACK, configuration.redisPort(configuration.servers().getFirst()))) {
+            var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            socket.getOutputStream().write("INCR n\n".getBytes(UTF_8));
+            assertEquals(":1", in.readLine());
+            while (!hasQuorum && servers.size() > 1) {
+                servers.removeLast().close();
+            }
+            // The reply to PING is flushed after INCR has started.
+            socket.getOutputStream().write("PING\nINCR n\n".getBytes(UTF_8));
+            assertEquals("+PONG", in.readLine());
+            servers.removeFirst().close();
+            var reply = in.readLine();
+            assertTrue(
+                    hasQuorum ? reply.equals(":2") : reply.contains("may still take effect"),
+                    reply);
+        }
     }
 
     private String word() {

@@ -2,6 +2,8 @@ package dev.ironwright.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Suppliers;
+
 import dev.ironwright.runtime.ClientSession;
 import dev.ironwright.runtime.Counters;
 import dev.ironwright.runtime.Host;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// Servers with real data directories, driven by one thread and a virtual clock.
@@ -35,7 +38,7 @@ final class SteppedCluster implements AutoCloseable {
     private final HostName client = new HostName("client", 7);
     private final Path data;
     private final List<HostName> servers;
-    private final ClientSession session;
+    private final Supplier<ClientSession> session;
     private long now = 1_800_000_000_000L;
 
     SteppedCluster(Path data, HostCode code, int size) {
@@ -44,7 +47,7 @@ final class SteppedCluster implements AutoCloseable {
                 IntStream.range(0, size)
                         .mapToObj(i -> new HostName(code.serverRoles().getFirst(), i))
                         .toList();
-        session = code.session(client, servers, code.parameters());
+        session = Suppliers.memoize(() -> code.session(client, servers, code.parameters()));
     }
 
     private final class Direct implements Transport {
@@ -122,14 +125,14 @@ final class SteppedCluster implements AutoCloseable {
 
     /// Sends a request, discards the replies to it, and returns the reply to a retry.
     String askLosingFirstReply(String request) {
-        session.ask(request.getBytes(UTF_8)).forEach(sent -> deliver(client, sent));
+        session.get().ask(request.getBytes(UTF_8)).forEach(sent -> deliver(client, sent));
         run(20);
         replies.clear();
         return awaitReply(request);
     }
 
     String ask(String request) {
-        session.ask(request.getBytes(UTF_8)).forEach(sent -> deliver(client, sent));
+        session.get().ask(request.getBytes(UTF_8)).forEach(sent -> deliver(client, sent));
         return awaitReply(request);
     }
 
@@ -138,17 +141,22 @@ final class SteppedCluster implements AutoCloseable {
             run(1);
             while (!replies.isEmpty()) {
                 var reply = replies.remove();
-                var heard = session.hear(reply.to(), reply.message());
+                var heard = session.get().hear(reply.to(), reply.message());
                 if (heard.answer().isPresent()) {
                     return new String(heard.answer().get(), UTF_8);
                 }
                 heard.next().forEach(sent -> deliver(client, sent));
             }
             if (turn % 20 == 0) {
-                session.askAgain().forEach(sent -> deliver(client, sent));
+                session.get().askAgain().forEach(sent -> deliver(client, sent));
             }
         }
         throw new AssertionError("no answer to " + request + ": " + reports);
+    }
+
+    /// Returns a field of the state of each running server.
+    List<String> field(String name) {
+        return loops.values().stream().map(loop -> loop.host().fields().get(name)).toList();
     }
 
     String reports() {

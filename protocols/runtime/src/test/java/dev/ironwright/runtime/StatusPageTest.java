@@ -1,20 +1,26 @@
 package dev.ironwright.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 final class StatusPageTest {
 
@@ -100,6 +106,40 @@ final class StatusPageTest {
             assertEquals(
                     answer.length, socket.getInputStream().readNBytes(answer, 0, answer.length));
             assertEquals("HTTP/1.1 403", new String(answer, StandardCharsets.UTF_8));
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void publicAddressServesHealthButNoStoredData() throws Exception {
+        var address = InetAddress.ofLiteral("127.0.0.2");
+        int port;
+        try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = probe.getLocalPort();
+        }
+        try (var _ =
+                StatusPage.open(
+                        port,
+                        Optional.of(address),
+                        "test",
+                        () -> Map.of("serving", true, "state", Map.of("k", "secret")))) {
+            for (var path : List.of("/health", "/metrics", "/", "/status.json")) {
+                boolean isPublic = path.equals("/health") || path.equals("/metrics");
+                try (var socket = new Socket(address, port)) {
+                    var request =
+                            "GET %s HTTP/1.0\r\nHost: %s\r\n\r\n"
+                                    .formatted(path, isPublic ? "balancer" : "localhost");
+                    socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+                    var response =
+                            new String(
+                                    socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                    assertTrue(
+                            response.startsWith(isPublic ? "HTTP/1.1 200" : "HTTP/1.1 403"),
+                            response);
+                    assertFalse(response.contains("secret"), response);
+                }
+            }
+            assertTrue(get(port, "/status.json").contains("secret"));
         }
     }
 }

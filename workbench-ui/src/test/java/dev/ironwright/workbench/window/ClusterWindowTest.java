@@ -26,7 +26,7 @@ class ClusterWindowTest {
 
     @Test
     void clusterKeepsAnsweringWhileOneServerIsStopped() {
-        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
             window.press(KeyCode.CONTROL, KeyCode.DIGIT6);
             assertEquals(Page.CLUSTER, window.model().pageProperty().get());
             window.screenshot("80-cluster-none");

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.workbench.WorkbenchViewModel.Page;
+import dev.ironwright.workbench.claims.ProofViewModel;
 import dev.ironwright.workbench.claims.ProofViewModel.State;
 import dev.ironwright.workbench.theme.Theme;
 
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Tests the Proof tab of the Claims page.
 @Tag("integration")
@@ -88,7 +91,7 @@ class ProofWindowTest {
             assertFalse(Fx.call(() -> window.shows("#proof-outdated")));
             window.setBound("limit", "3");
             assertTrue(Fx.call(() -> window.shows("#proof-outdated")));
-            assertFalse(Fx.call(() -> window.shows(".banner-good")));
+            assertEquals(List.of(ClaimVerdict.PROVED, ClaimVerdict.PROVED), verdicts(window));
         }
     }
 
@@ -105,6 +108,50 @@ class ProofWindowTest {
             var trace = window.model().trace().displayedTraceProperty().get().orElseThrow();
             assertEquals("violates WithinCapacity", trace.title());
             assertTrue(trace.configuredModel().describeBounds().endsWith("(default 2)"));
+        }
+    }
+
+    private static List<ClaimVerdict> verdicts(OpenWindow window) {
+        return Fx.call(() ->
+                window.model().claims().rowsProperty().get().stream()
+                        .map(row -> row.status().verdict())
+                        .toList());
+    }
+
+    @Test
+    void refutedClaimStaysViolatedInSearchesAndExportsUntilAnEdit() throws IOException {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            openProofTab(window, TURNSTILE.replace("new Gate(0)));", "new Gate(0))).mayStop();"));
+            window.click("#prove-claims");
+            assertTrue(awaitVerdict(window).startsWith("Violated"));
+            window.press(KeyCode.F5);
+            window.await(
+                    window.model().pageBanner(), it -> it.toString().contains("Fails elsewhere"));
+            assertEquals(List.of(ClaimVerdict.HOLDS, ClaimVerdict.VIOLATED), verdicts(window));
+
+            Fx.run(() -> window.model().runActions().generateCode(folder));
+            var export =
+                    window.await(
+                            window.model().analyses().codeExport().followUpProperty(),
+                            it -> it.writtenProject().isPresent());
+            window.until("a red banner", () -> window.shows(".banner-bad"));
+            window.screenshot("export-refuted");
+            var readme =
+                    Files.readString(
+                            export.writtenProject().orElseThrow().folder().resolve("README.md"));
+            assertTrue(readme.contains("**violated** at limit="), readme);
+            assertFalse(readme.contains(folder.toString()), readme);
+
+            Fx.run(() ->
+                    window.model()
+                            .source()
+                            .openFilesProperty()
+                            .get()
+                            .getFirst()
+                            .textProperty()
+                            .set(TURNSTILE));
+            assertEquals(
+                    List.of(ClaimVerdict.NOT_CHECKED, ClaimVerdict.NOT_CHECKED), verdicts(window));
         }
     }
 
@@ -155,7 +202,8 @@ class ProofWindowTest {
             var lemmas = Fx.call(proof::selectedLemmas);
             window.click("#proof-result .lemma .check-box");
             window.click("#insert-proof-lemmas");
-            window.await(proof.claimChoicesProperty(), choices -> choices.size() > 2);
+            window.await(proof.stateProperty(), ProofViewModel.State.Idle.class::isInstance);
+            assertEquals(2, Fx.call(() -> window.model().claims().rowsProperty().get().size()));
             var savedSource = Files.readString(folder.resolve("Turnstile.java"));
             assertFalse(savedSource.contains("record " + lemmas.getFirst().name() + "("));
             assertTrue(savedSource.contains("record " + lemmas.getLast().name() + "("));

@@ -1,0 +1,95 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.internal.config.StoreQuota;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Tests the quota of the key-value services on real data directories.
+@Tag("integration")
+class StoreQuotaTest {
+
+    @TempDir private Path folder;
+
+    private HostCode compile(String service) throws IOException {
+        return GeneratedServers.compile(GeneratedSamples.of(service), folder.resolve("classes"))
+                .code();
+    }
+
+    private static Map<String, String> settings(HostCode code, long quota) {
+        var parameters = new HashMap<>(code.parameters());
+        parameters.replace("application", "key_value");
+        parameters.put("maxStoreBytes", "" + quota);
+        return parameters;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"iron-rsl, %d=%s, %d", "raft-service, put %d %s, get %d", "iron-kv, %d=%s, %d"})
+    void storeAboveItsQuotaOpensAndCanOnlyShrink(String service, String put, String get)
+            throws IOException {
+        var code = compile(service);
+        var value = "x".repeat(70);
+        try (var cluster = new SteppedCluster(folder, code, 3)) {
+            cluster.start(code, settings(code, 20 * 200));
+            for (int key = 10; key < 35; key++) {
+                assertEquals(key >= 30, cluster.ask(put.formatted(key, value)).startsWith("!OOM"));
+            }
+            cluster.kill();
+            cluster.start(code, settings(code, 100));
+            assertEquals(value, cluster.ask(get.formatted(29)));
+            assertTrue(cluster.ask(put.formatted(29, value + "x")).startsWith("!OOM"));
+            cluster.ask(put.formatted(29, "short"));
+            cluster.kill();
+            cluster.start(code, settings(code, 0));
+            assertEquals("short", cluster.ask(get.formatted(29)));
+            assertNotEquals(value, cluster.ask(get.formatted(30)));
+            assertFalse(cluster.ask(put.formatted(30, value)).startsWith("!OOM"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void followersWithALowerQuotaKeepAcknowledgedWrites(Service service) throws IOException {
+        var code = service.generate(folder).code();
+        try (var cluster = new SteppedCluster(folder, code, 3)) {
+            cluster.start(code, settings(code, 1000));
+            cluster.ask(service.get("k"));
+            cluster.stop(1);
+            cluster.stop(2);
+            cluster.start(code, settings(code, 1));
+            assertEquals(service.nothing(), cluster.ask(service.put("k", "v")));
+            cluster.stop(0);
+            assertEquals("v", cluster.ask(service.get("k")));
+            assertTrue(cluster.ask(service.put("other", "v")).startsWith("!OOM"));
+            assertEquals(
+                    "" + (8 << 20),
+                    StoreQuota.resolve(code, Map.of(), 123 << 20).get("maxStoreBytes"));
+        }
+    }
+
+    @Test
+    void lockRecipeSurvivesDelayedCommandsUnlikeSetNx() {
+        var model =
+                Path.of(System.getProperty("tests.root"), "samples/recipes/RedisLock.java")
+                        .toString();
+        assertEquals(0, Run.of("check", model).exit());
+        assertEquals(
+                0, Run.of("check", model + ":set-nx", "--expect", "violated:NeverOrphaned").exit());
+    }
+}

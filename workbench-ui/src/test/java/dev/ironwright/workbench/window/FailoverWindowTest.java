@@ -1,0 +1,120 @@
+package dev.ironwright.workbench.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.workbench.WorkbenchViewModel.Page;
+import dev.ironwright.workbench.cluster.ClusterViewModel;
+import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
+import dev.ironwright.workbench.theme.Theme;
+
+import javafx.scene.input.KeyCode;
+
+import org.fxmisc.richtext.CodeArea;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Predicate;
+
+/// Follows `docs/failover.md` in the window, and takes its screenshots.
+class FailoverWindowTest {
+
+    private static final Path MODEL =
+            Path.of(System.getProperty("tests.root"), "samples/tutorial/Failover.java");
+
+    @TempDir private Path folder;
+
+    private String correctedModel() throws IOException {
+        return Files.writeString(
+                        folder.resolve("Failover.java"),
+                        Files.readString(MODEL).replace("(term < self", "(term <= self"))
+                .toString();
+    }
+
+    @Tag("long")
+    @Test
+    void claimIsViolatedAndThenProved() throws IOException {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            window.open(MODEL.toString());
+            window.press(KeyCode.F5);
+            window.await(window.model().pageProperty(), Page.TRACE::equals);
+            Fx.run(() -> window.model().trace().selectState(5));
+            window.until(
+                    "the generated code",
+                    () ->
+                            window.all(".code-area").stream()
+                                    .anyMatch(it ->
+                                            ((CodeArea) it).getText().contains("Step grantVote(")));
+            window.screenshot("failover-counterexample");
+
+            window.open(correctedModel());
+            window.click("#page-claims");
+            window.clickTab("Proof");
+            window.click("#infer-and-prove");
+            awaitVerdict(window, ClaimVerdict.PROVED);
+            Fx.run(window.model().claimActions()::insertProofLemmas);
+            window.await(window.model().claims().evidenceProperty(), ClaimEvidence.NONE::equals);
+            window.clickEnabled("#prove-claims");
+            awaitVerdict(window, ClaimVerdict.PROVED);
+            window.screenshot("failover-proof");
+        }
+    }
+
+    private static void awaitVerdict(OpenWindow window, ClaimVerdict verdict) {
+        window.await(
+                window.model().claims().rowsProperty(),
+                rows -> rows.size() == 1 && rows.getFirst().status().verdict() == verdict);
+    }
+
+    @Tag("integration")
+    @Test
+    void clusterPageShowsTheNewLeaderAndHidesHeartbeats() throws IOException {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            window.open(correctedModel());
+            window.press(KeyCode.F10);
+            var cluster = window.model().cluster();
+            var trace = cluster.stepsViewModel().traceViewModel();
+            var first = awaitLeader(window, "");
+            window.click("#toggle-" + first);
+            var second = awaitLeader(window, first);
+            var diagram =
+                    window.await(
+                            trace.sequenceDiagramProperty(),
+                            it ->
+                                    !it.events().sections().isEmpty()
+                                            && it.events()
+                                                    .notes()
+                                                    .getLast()
+                                                    .text()
+                                                    .equals(second + ": CANDIDATE → LEADER"));
+            assertEquals("stopped", diagram.events().sections().getFirst().condition().label());
+            assertTrue(
+                    diagram.rows().stream().noneMatch(row -> row.title().equals("SendHeartbeat")));
+            assertTrue(Fx.call(() -> window.shows("#leader-" + second)));
+            window.screenshot("failover-cluster");
+
+            Fx.run(() -> cluster.stepsViewModel().showsIdleStepsProperty().set(true));
+            window.await(
+                    trace.stepRowsProperty(),
+                    rows -> rows.stream().anyMatch(row -> row.title().equals("SendHeartbeat")));
+            window.click("#end-cluster");
+            window.await(cluster.phaseProperty(), ClusterViewModel.Phase.NONE::equals);
+        }
+    }
+
+    private static String awaitLeader(OpenWindow window, String formerLeader) {
+        Predicate<ServerStatus> isNewLeader =
+                it -> it.isLeader() && !it.name().equals(formerLeader);
+        var servers =
+                window.await(
+                        window.model().cluster().serversProperty(),
+                        all -> all.stream().anyMatch(isNewLeader));
+        return servers.stream().filter(isNewLeader).findFirst().orElseThrow().name();
+    }
+}
