@@ -58,7 +58,7 @@ public final class RedisLock implements Protocol<RedisLock.Bounds> {
         public Outcome<Client> step(Client self, Packet<Reply> in, Local at) {
             if (!in.message().command().equals(self.pending)) return skip("is not awaited");
             var value = in.message().value();
-            var token = at.self().toString();
+            var token = "held-" + at.self();
             if (self.phase == Phase.RELEASING) return to(new Client(Phase.DONE, "", ""));
             if (self.phase == Phase.READING && value.startsWith("free")) {
                 return send(Phase.ACQUIRING, value, "SET lock " + token + " IFEQ " + value + " GET", at);
@@ -74,7 +74,7 @@ public final class RedisLock implements Protocol<RedisLock.Bounds> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
             if (self.phase != Phase.HOLDING) return skip("does not hold the lock");
-            var command = "SET lock free-" + at.self() + " IFEQ " + at.self();
+            var command = "SET lock free-" + at.self() + " IFEQ held-" + at.self();
             return send(Phase.RELEASING, "", command, at);
         }
     }
@@ -91,7 +91,7 @@ public final class RedisLock implements Protocol<RedisLock.Bounds> {
     record NeverOrphaned(At<Store> store, At<Client> client) implements Invariant {
         @Override
         public boolean holds() {
-            return !store.state().values().containsValue(client.id().toString())
+            return !store.state().values().containsValue("held-" + client.id())
                     || List.of(Phase.ACQUIRING, Phase.HOLDING, Phase.RELEASING).contains(client.state().phase());
         }
     }

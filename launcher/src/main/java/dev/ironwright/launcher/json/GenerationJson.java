@@ -43,7 +43,8 @@ public record GenerationJson(
             String status,
             String scope,
             String explanation,
-            boolean coversServers) {
+            boolean coversServers,
+            Optional<String> gap) {
 
         static ClaimJson of(Verification.VerifiedClaim claim) {
             var status = claim.status();
@@ -54,7 +55,8 @@ public record GenerationJson(
                     Json.kebabCaseName(status.verdict()),
                     status.scope(),
                     status.explanation(),
-                    claim.coversServers());
+                    claim.coversServers(),
+                    claim.gap());
         }
     }
 

@@ -98,6 +98,40 @@ class ExportedClaimsTest {
     }
 
     @Test
+    void capacitiesAndRealClocksAreNotCovered() throws IOException {
+        var limited =
+                generate(
+                        MODEL.replace(
+                                ".mayStop()", ".mayStop().over(Network.UNORDERED).capacity(1)"),
+                        "--format json");
+        assertTrue(limited.out().contains("\"coversServers\":false"), limited::toString);
+        var clocked =
+                MODEL.replace("Ask()", "Ask(@Now int now)")
+                        .replace(
+                                "int gates) {}",
+                                "int gates) { java.util.List<Integer> nows() { return"
+                                        + " Values.range(0, 1); } }");
+        var run = generate(clocked, "--require proved");
+        assertEquals(19, run.exit());
+        assertTrue(run.out().contains("Ask reads a real clock"), run::toString);
+    }
+
+    @Test
+    void remainderByTheNumberOfHostsIsProvedToNameAHost() throws IOException {
+        var source =
+                MODEL.replace(
+                        "send(at.self(),",
+                        "send(at.role().get((self.number + 7) % at.role().size()),");
+        assertEquals(0, generate(source, "--require proved").exit());
+        assertEquals(
+                19,
+                generate(
+                                source.replace("at.role().size())", "(at.role().size() + 1))"),
+                                "--require proved --max-depth 1")
+                        .exit());
+    }
+
+    @Test
     void modelWithoutClaimsDoesNotHold() throws IOException {
         var source = MODEL.replaceAll("///.*|record Valid.*", "");
         assertEquals(19, generate(source, "--require holds").exit());

@@ -42,11 +42,13 @@ public interface Pictures {
             return box(leads ? "LEADER" : "PHASE 1").colour(Colour.BLUE).strong(leads);
         }
 
-        /// Draws the replica's log. An executed entry shows only its index, not its requests.
+        /// Draws the end of the replica's log. An executed entry shows only its index.
         private Shape log() {
             long executed = replica.state().executor().opsComplete();
             var slots = new ArrayList<Shape>(List.of(text("log")));
-            for (long slot = 0; slot < executed; slot++) {
+            long first = Math.max(0, executed - 8);
+            if (first > 0) slots.add(text("…"));
+            for (long slot = first; slot < executed; slot++) {
                 slots.add(box(slot + " ✓").colour(Colour.GREEN).strong());
             }
             replica.state()

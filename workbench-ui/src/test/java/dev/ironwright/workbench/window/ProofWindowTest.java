@@ -126,7 +126,7 @@ class ProofWindowTest {
             assertTrue(awaitVerdict(window).startsWith("Violated"));
             window.press(KeyCode.F5);
             window.await(
-                    window.model().pageBanner(), it -> it.toString().contains("Fails elsewhere"));
+                    window.model().pageBanner(), it -> it.toString().contains("Known failure"));
             assertEquals(List.of(ClaimVerdict.HOLDS, ClaimVerdict.VIOLATED), verdicts(window));
 
             Fx.run(() -> window.model().runActions().generateCode(folder));

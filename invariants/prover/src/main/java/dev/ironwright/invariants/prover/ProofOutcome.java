@@ -68,7 +68,11 @@ public sealed interface ProofOutcome {
             implements ProofOutcome {}
 
     /// The solver's native library cannot be loaded on this platform.
-    record SolverUnavailable(String reason) implements ProofOutcome {}
+    record SolverUnavailable(String reason) implements ProofOutcome {
+        public static final String REQUIREMENTS =
+                "Z3 needs Linux with glibc 2.34 and the libstdc++ of GCC 12, macOS 13, or Windows"
+                        + " on x86-64, and a temporary folder from which libraries can be loaded.";
+    }
 
     /// Returns the outcome's name in reports and on the command line.
     default String label() {

@@ -14,6 +14,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.When;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Variant;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
@@ -129,6 +130,9 @@ record TranslatedModel(
                                 + condition.value()
                                 + " is true.");
             }
+        }
+        if (sizes.model().actions().stream().anyMatch(ActionType::readsClock)) {
+            sentences.add("A @Now component takes only the values of its domain in the model.");
         }
         sentences.add("The setup is valid, and states and messages hold no mutable collections.");
         sentences.add("No integer overflows.");

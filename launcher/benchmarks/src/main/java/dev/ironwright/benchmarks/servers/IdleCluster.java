@@ -22,7 +22,7 @@ public final class IdleCluster {
 
     private IdleCluster() {}
 
-    /// @param args the model
+    /// Runs the model that the first argument names.
     public static void main(String[] args) throws Exception {
         var folder = Files.createTempDirectory("ironwright-idle-");
         var generated = GeneratedServers.cached(Loader.load(args[0]), folder);

@@ -85,7 +85,7 @@ public final class GenerateCommand implements Command {
                         "--require",
                         REQUIREMENTS,
                         "writes nothing and exits with status 19 unless the claims",
-                        "hold, or are proved for the servers' settings"),
+                        "hold at the checked bounds, or are proved for the servers"),
                 OptionSpecs.formatOption());
     }
 

@@ -183,7 +183,7 @@ record LocalClusterRun(
         return List.of(
                 "%s  %s on this machine, in %s"
                         .formatted(loadedModel.modelName(), serverSummary, workFolder),
-                "  generated from the model; ./ironwright generate %s explores it and compares the two"
+                "  generated from the model; ./ironwright generate %s checks the model and tests the code"
                         .formatted(loadedModel.modelName()),
                 loadedModel.instance().setup().serves()
                         ? "  type stop 1, start 1, ask REQUEST, or quit"

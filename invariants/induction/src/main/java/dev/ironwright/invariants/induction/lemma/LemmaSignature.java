@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.induction.lemma;
 
 import com.google.common.collect.Iterables;
+import com.google.common.primitives.ImmutableIntArray;
 import com.google.common.primitives.ImmutableLongArray;
 
 import dev.ironwright.invariants.induction.budget.HangGuard;
@@ -164,6 +165,8 @@ final class LemmaSignature {
         var valueOffsets = valueOffsets(sample);
         int maxAssignments = MAX_ASSIGNMENTS / sampleCount;
         long visitCount = 0;
+        // Most states differ only in facts that these variables do not range over.
+        var visitsByFacts = new HashMap<ImmutableIntArray, Integer>();
         for (int i = 0;
                 i < sample.stateCount()
                         && assignmentKeys.size() < maxAssignments
@@ -171,13 +174,33 @@ final class LemmaSignature {
                 i++) {
             int[] stateFactIds =
                     sample.factIdsOfState((int) (i * 1_000_003L % sample.stateCount())).toArray();
-            visitCount +=
-                    1
-                            + recordTruthVectors(
-                                    sample,
-                                    valueIndicesInState(sample, valueOffsets, stateFactIds),
-                                    assignmentKeys);
+            var facts = factsWithValues(valueOffsets, stateFactIds);
+            var visits = visitsByFacts.get(facts);
+            if (visits == null) {
+                visits =
+                        recordTruthVectors(
+                                sample,
+                                valueIndicesInState(sample, valueOffsets, stateFactIds),
+                                assignmentKeys);
+                visitsByFacts.put(facts, visits);
+            } else {
+                Work.VISITED_BINDING.charge(visits);
+            }
+            visitCount += 1 + visits;
         }
+    }
+
+    private static ImmutableIntArray factsWithValues(int[][] valueOffsets, int[] stateFactIds) {
+        var facts = ImmutableIntArray.builder(stateFactIds.length);
+        for (int factId : stateFactIds) {
+            for (int[] offsets : valueOffsets) {
+                if (offsets[factId] < offsets[factId + 1]) {
+                    facts.add(factId);
+                    break;
+                }
+            }
+        }
+        return facts.build();
     }
 
     /// Records all vectors of one state.

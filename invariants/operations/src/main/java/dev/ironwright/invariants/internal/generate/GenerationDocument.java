@@ -64,7 +64,7 @@ final class GenerationDocument {
             warnings.add(
                     Sentence.caution(
                             "Not proved: ",
-                            "run prove for details. It reports: " + attempt.verdictSentence()));
+                            attempt.verdictSentence().text() + " Run prove for details."));
         }
     }
 
@@ -102,17 +102,20 @@ final class GenerationDocument {
                 .asMap()
                 .forEach((scope, group) -> {
                     var text =
-                            ("%s, in all executions %s"
-                                            .formatted(formatCount(group.size(), "claim"), scope))
+                            (formatCount(group.size(), "claim") + ", in all executions " + scope)
                                     .strip();
+                    var gap = group.stream().flatMap(it -> it.gap().stream()).findFirst();
                     sentences.add(
-                            group.stream().allMatch(Verification.VerifiedClaim::coversServers)
+                            gap.isEmpty()
                                     ? Sentence.good(
                                             "Proved: ",
                                             text + ". This covers the servers' settings.")
                                     : Sentence.caution(
                                             "Proved: ",
-                                            text + ". This does not cover the servers' settings."));
+                                            text
+                                                    + ". This does not cover the servers: "
+                                                    + gap.get()
+                                                    + "."));
                 });
         return sentences;
     }

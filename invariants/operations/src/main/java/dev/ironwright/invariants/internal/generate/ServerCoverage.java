@@ -1,22 +1,20 @@
 package dev.ironwright.invariants.internal.generate;
 
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
-import dev.ironwright.invariants.report.ClaimKind;
-import dev.ironwright.protocols.When;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.invariants.report.SearchBounds;
+import dev.ironwright.protocols.Capacity;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ActionType;
-import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
-import dev.ironwright.protocols.model.StepLimit;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// Decides whether a search or a proof covers the settings with which exported servers start.
+/// Finds the ways in which exported servers exceed what a search or a proof covers.
 ///
 /// @param checked the instance of the search
 /// @param serverSettings the servers' parameters; their host counts are the model's defaults
@@ -26,44 +24,76 @@ record ServerCoverage(
         Map<String, String> serverSettings,
         List<String> uncheckedSettings) {
 
-    /// Returns the names of the constraints and step constraints.
+    /// Returns the limits of the search, which servers ignore.
     List<String> searchLimits() {
-        var model = checked.model();
-        var constraints =
-                model.claims().stream()
-                        .filter(it -> ClaimKind.of(it) == ClaimKind.CONSTRAINT)
-                        .map(ClaimType::name);
-        return Stream.concat(constraints, model.limits().stream().map(StepLimit::name)).toList();
+        var names = Values.map(new SearchBounds(checked).activeBounds(), SearchBounds.Bound::name);
+        boolean hasCapacity =
+                checked.setup().assumptions().stream().anyMatch(Capacity.class::isInstance);
+        return hasCapacity ? Values.append(names, "the network's capacity") : names;
     }
 
-    /// Real clients and clocks exceed those of any search.
-    boolean isCoveredBySearch() {
-        return uncheckedSettings.isEmpty()
-                && searchLimits().isEmpty()
-                && !checked.setup().serves()
-                && checked.model().actions().stream().noneMatch(ActionType::readsClock);
+    /// Returns a reason why the search does not cover the servers, if there is one.
+    Optional<String> searchGap() {
+        if (!uncheckedSettings.isEmpty()) {
+            return Optional.of("the search used other settings");
+        }
+        if (!searchLimits().isEmpty()) {
+            return Optional.of("servers ignore the limits of the search");
+        }
+        return checked.setup().serves()
+                ? Optional.of("the search had a bounded number of clients and requests")
+                : clockGap();
     }
 
-    boolean isCoveredBy(ClaimEvidence.Proof proof, ClaimType claim) {
+    private Optional<String> clockGap() {
+        return loaded.model().actions().stream()
+                .filter(ActionType::readsClock)
+                .findFirst()
+                .map(action -> action.name() + " reads a real clock, whose values the model lacks");
+    }
+
+    /// Returns a reason why the proof of a claim does not cover the servers, if there is one.
+    Optional<String> proofGap(ProofRequest.Scope scope, String claimName) {
         var model = loaded.model();
-        var defaults = model.within(Map.of(), Optional.empty()).setup();
-        boolean isEnabled =
-                !claim.record().isAnnotationPresent(When.class)
-                        || (uncheckedSettings.isEmpty()
-                                && checked.model().claim(claim.name()).isPresent());
-        boolean hasSameNetwork =
-                proof.scope().network().stream().allMatch(defaults.network()::equals);
-        if (!isEnabled || !hasSameNetwork || defaults.excluding(List.of()).isPresent()) {
-            return false;
-        }
-        var fixedSettings = new HashMap<>(serverSettings);
-        loaded.variant().ifPresent(variant -> fixedSettings.putAll(variant.settings()));
-        fixedSettings.putAll(proof.scope().fixedBounds());
+        Instance running;
         try {
-            // Reading enforces the ranges and the constructor's conditions, which a proof assumes.
-            return model.bounds().read(serverSettings).equals(model.bounds().read(fixedSettings));
+            // This enforces the ranges and the other conditions on bounds, which a proof assumes.
+            running = model.within(serverSettings, Optional.empty());
         } catch (IllegalArgumentException | MistakeException _) {
-            return false;
+            return Optional.of("the model rejects the servers' parameters");
         }
+        var values = ModelDescriptions.boundValues(running);
+        for (var bound : model.bounds().bounds()) {
+            var fixed = scope.fixedBounds().get(bound.name());
+            if (fixed != null && !bound.parse(fixed).equals(values.get(bound.name()))) {
+                return Optional.of(
+                        "servers do not use %s=%s; change its @Default instead"
+                                .formatted(bound.name(), fixed));
+            }
+        }
+        var exported = model.within(Map.of(), Optional.empty());
+        if (!ServerDefaults.serverHosts(running).equals(ServerDefaults.serverHosts(exported))) {
+            return Optional.of("the hosts in cluster.conf do not match the servers' parameters");
+        }
+        if (scope.network().orElse(running.setup().network()) != exported.setup().network()) {
+            return Optional.of("servers use the model's default network");
+        }
+        if (running.model().claim(claimName).isEmpty()) {
+            return Optional.of("its @When condition is false for the servers");
+        }
+        return running.setup().excluding(List.of()).isPresent()
+                ? Optional.of("servers ignore `where` conditions")
+                : clockGap();
+    }
+
+    /// Returns what every result assumes of a deployment.
+    List<String> assumptions() {
+        var parameters =
+                "that parameters, even those marked @Tuning, never change and are equal on all"
+                        + " servers";
+        return checked.setup().serves()
+                ? List.of(
+                        parameters, "that real clients send only what the model's clients can send")
+                : List.of(parameters);
     }
 }

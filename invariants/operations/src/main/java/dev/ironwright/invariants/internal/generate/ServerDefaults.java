@@ -117,7 +117,7 @@ final class ServerDefaults {
         }
     }
 
-    private static List<HostId> serverHosts(Instance instance) {
+    static List<HostId> serverHosts(Instance instance) {
         return instance.hosts().stream()
                 .filter(host ->
                         !instance.setup().isOutside(instance.role(instance.indexOf(host)).state()))

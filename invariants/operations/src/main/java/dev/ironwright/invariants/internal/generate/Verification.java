@@ -12,6 +12,7 @@ import dev.ironwright.protocols.loader.Loaded;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// The record of what is known about an exported model, for its README and the JSON output.
 ///
@@ -38,16 +39,17 @@ public record Verification(
                     "that the claims state what you need",
                     "the model checker",
                     "the JDK and the libraries",
-                    "that a disk keeps what it has synced");
+                    "that synced data is durable");
 
-    /// @param coversServers whether the claim is proved for the servers' settings, or was checked
-    ///     at exactly these settings and without constraints
+    /// A claim with its status.
+    ///
+    /// @param gap why a successful result does not cover the servers
     public record VerifiedClaim(
-            String name,
-            ClaimKind kind,
-            String comment,
-            ClaimStatus status,
-            boolean coversServers) {
+            String name, ClaimKind kind, String comment, ClaimStatus status, Optional<String> gap) {
+
+        public boolean coversServers() {
+            return status.verdict().isSuccess() && gap.isEmpty();
+        }
 
         boolean isProvable() {
             return kind != ClaimKind.GOAL && !kind.isLiveness();
@@ -69,10 +71,10 @@ public record Verification(
             if (kind.canBeOmitted()) {
                 var status = evidence.statusOf(claim.name(), ClaimStatus.of(claim.name(), search));
                 var proof = evidence.proofs().get(claim.name());
-                boolean isCovered =
+                var gap =
                         proof == null
-                                ? coverage.isCoveredBySearch()
-                                : coverage.isCoveredBy(proof, claim);
+                                ? coverage.searchGap()
+                                : coverage.proofGap(proof.scope(), claim.name());
                 var comment = loaded.sources().doc(claim.record()).orElse("").strip();
                 claims.add(
                         new VerifiedClaim(
@@ -80,7 +82,7 @@ public record Verification(
                                 kind,
                                 comment,
                                 status,
-                                status.verdict().isSuccess() && isCovered));
+                                gap.filter(_ -> status.verdict().isSuccess())));
             }
         }
         claims.sort(Comparator.comparing(VerifiedClaim::kind));
@@ -93,7 +95,7 @@ public record Verification(
                 evidence.failures(),
                 coverage.uncheckedSettings(),
                 coverage.searchLimits(),
-                trusted);
+                Values.concat(trusted, coverage.assumptions()));
     }
 
     /// Returns the reasons why the requirement is not met.
@@ -116,8 +118,12 @@ public record Verification(
             if (needsProof && claim.isProvable()) {
                 if (verdict != ClaimVerdict.PROVED) {
                     reasons.add(claim.name + " is not proved.");
-                } else if (!claim.coversServers) {
-                    reasons.add(claim.name + " is not proved for the servers' settings.");
+                } else if (claim.gap.isPresent()) {
+                    reasons.add(
+                            claim.name
+                                    + " is not proved for the servers: "
+                                    + claim.gap.get()
+                                    + ".");
                 }
             } else if (needsProof ? verdict.isFailure() : !verdict.isSuccess()) {
                 reasons.add(claim.name + ": " + claim.status.explanation());

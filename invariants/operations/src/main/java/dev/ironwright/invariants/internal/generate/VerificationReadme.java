@@ -49,7 +49,7 @@ final class VerificationReadme {
         }
         if (!verification.searchLimits().isEmpty()) {
             blocks.add(
-                    "Servers ignore the constraints that limited the search: %s."
+                    "Servers ignore the limits of the search: %s."
                             .formatted(escaped(String.join(", ", verification.searchLimits()))));
         }
         blocks.add("The claims are about the model. These parts are tested, not proved:");
@@ -73,7 +73,13 @@ final class VerificationReadme {
                                     escaped(claim.comment()),
                                     claim.status().verdict().label(),
                                     escaped(claim.status().scope()),
-                                    claim.coversServers() ? "yes" : "no"));
+                                    claim.coversServers()
+                                            ? "yes"
+                                            : "no"
+                                                    + escaped(
+                                                            claim.gap()
+                                                                    .map(": "::concat)
+                                                                    .orElse(""))));
         }
         return String.join("\n", rows);
     }

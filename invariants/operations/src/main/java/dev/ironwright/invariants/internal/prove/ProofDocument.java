@@ -58,10 +58,8 @@ public record ProofDocument(
         if (!inferredLemmas().isEmpty()) {
             out.addHeading(lemmasHeading());
             out.addGap();
-            out.addCode(
-                    LemmaInserter.of(loadedModel)
-                            .orElseThrow()
-                            .proofOnlyInterface(inferredLemmas()));
+            var inserter = LemmaInserter.of(loadedModel).orElseThrow();
+            out.addCode(inserter.proofOnlyInterface(inferredLemmas()));
             out.addGap();
         }
         return buildWithVerdict(out);
@@ -355,10 +353,8 @@ public record ProofDocument(
             case ProofOutcome.SolverUnavailable _ ->
                     Sentence.bad(
                             "Error: ",
-                            "the Z3 solver cannot be loaded, so nothing was proved. Z3 needs Linux"
-                                + " with glibc 2.34 and the libstdc++ of GCC 12, macOS 13, or"
-                                + " Windows on x86-64, and a temporary folder from which libraries"
-                                + " can be loaded.");
+                            "the Z3 solver cannot be loaded, so nothing was proved. "
+                                    + ProofOutcome.SolverUnavailable.REQUIREMENTS);
         };
     }
 

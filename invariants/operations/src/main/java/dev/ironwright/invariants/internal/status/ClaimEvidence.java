@@ -142,8 +142,7 @@ public record ClaimEvidence(
         }
         if (!failures().isEmpty()) {
             return Sentence.bad(
-                    "Fails elsewhere: ",
-                    failures().getFirst() + " This search found no violation.");
+                    "Known failure: ", failures().getFirst() + " This search found no violation.");
         }
         boolean hasClaims =
                 instance.model().claims().stream().anyMatch(it -> ClaimKind.of(it).canBeOmitted());

@@ -157,14 +157,20 @@ public final class NumberMethods {
                 Term.function(REMAINDER, false, List.of(dividend, divisor)));
     }
 
-    /// For a variable divisor, the result is linear within one turn of a ring, and uninterpreted
-    /// beyond.
+    /// For a variable divisor, the result is linear within one turn of a ring. Beyond that, only
+    /// its range is known.
     private static Term floorMod(Term dividend, Term divisor) {
         Failures.failIf(Terms.equal(divisor, Terms.ZERO));
         if (divisor.isNumber() && divisor.value() > 0) {
             return Terms.floorMod(dividend, divisor.value());
         }
-        var result = Term.function(FLOOR_MOD, false, List.of(dividend, divisor));
+        var function = Term.function(FLOOR_MOD, false, List.of(dividend, divisor));
+        // True of the real function. The condition gives the solver its range without an axiom.
+        var isInRange =
+                Terms.or(
+                        Terms.atMost(divisor, Terms.ZERO),
+                        Terms.within(function, Terms.ZERO, divisor));
+        var result = Terms.conditional(isInRange, function, Terms.ZERO);
         for (var candidate :
                 List.of(Terms.plus(dividend, divisor), Terms.minus(dividend, divisor), dividend)) {
             result =

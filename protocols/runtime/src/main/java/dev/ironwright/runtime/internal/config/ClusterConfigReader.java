@@ -125,7 +125,9 @@ public final class ClusterConfigReader {
             throw file.error(entry.lineNumber(), "this protocol has no timers; remove this line");
         }
         if (!actions.contains(action)) {
-            throw file.unknownWordError(entry.lineNumber(), "timer", action, actions);
+            throw file.error(
+                    entry.lineNumber(),
+                    "no timer is named %s; use one of %s".formatted(action, actions));
         }
         var duration = Durations.parse(entry.value());
         if (duration.isEmpty()) {
