@@ -38,7 +38,8 @@ class ByteLimitsTest {
                     LIMIT,
                     LIMIT,
                     LIMIT,
-                    true);
+                    true,
+                    0);
     private static final Ballot BALLOT = new Ballot(1, 0);
     private static final RequestBatch BATCH = new RequestBatch(List.of(request(0)));
 

@@ -54,8 +54,7 @@ public record LemmaInserter(Span protocolSpan) {
         var text = protocolSpan.file().text();
         var missing =
                 Values.filter(
-                        lemmas,
-                        it -> !withoutSpaces(text).contains(withoutSpaces(it.javaSource())));
+                        lemmas, it -> !withoutSpaces(text).contains(withoutSpaces(afterName(it))));
         if (missing.isEmpty()) {
             return protocolSpan.file();
         }
@@ -71,6 +70,12 @@ public record LemmaInserter(Span protocolSpan) {
         return new SourceFile(
                 protocolSpan.file().name(),
                 new StringBuilder(text).insert(opening.end(), records).toString());
+    }
+
+    /// Returns a lemma's components and body. Inference gives a known lemma a new name.
+    private static String afterName(InferenceOutcome.InferredLemma lemma) {
+        var start = "record " + lemma.name();
+        return lemma.javaSource().substring(lemma.javaSource().indexOf(start) + start.length());
     }
 
     private static String withoutSpaces(String source) {
