@@ -25,6 +25,7 @@ public final class HtmlManual {
     public static final List<String> PAGE_NAMES =
             List.of(
                     "getting-started",
+                    "failover",
                     "tla",
                     "language",
                     "language-advanced",
