@@ -132,6 +132,22 @@ class ExportedClaimsTest {
     }
 
     @Test
+    void proofOfAServiceStatesItsAssumptionAboutClients() throws IOException {
+        var source =
+                MODEL.replace(
+                                ".mayStop()",
+                                ".mayStop().hosts(User.class, 1, _ -> Outcome.to(new"
+                                        + " User())).clients(User.class, Get.class, Got.class)")
+                        .replace(
+                                "record Open()",
+                                "record User() {} record Get(long id, String text) implements"
+                                        + " Message {} record Got(long id, String text) implements"
+                                        + " Message {} record Open()");
+        var run = generate(source, "--require proved");
+        assertTrue(run.verdict().contains("settings, if real clients send only"), run::toString);
+    }
+
+    @Test
     void modelWithoutClaimsDoesNotHold() throws IOException {
         var source = MODEL.replaceAll("///.*|record Valid.*", "");
         assertEquals(19, generate(source, "--require holds").exit());

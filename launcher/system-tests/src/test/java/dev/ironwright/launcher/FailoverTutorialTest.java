@@ -66,6 +66,10 @@ class FailoverTutorialTest {
                         "--require",
                         "proved");
         assertEquals(0, export.exit(), export::toString);
+        assertTrue(
+                export.out()
+                        .contains("StartElection waits 1000 to 2000 ms, restarted by FollowLeader"),
+                export::out);
         assertFalse(export.out().contains("Warning"), export::out);
         assertTrue(
                 Files.readString(project.resolve("README.md"))

@@ -56,6 +56,9 @@ public final class HtmlManual {
             List.of(
                     "first-counterexample.png",
                     "first-fix.png",
+                    "failover-counterexample.png",
+                    "failover-proof.png",
+                    "failover-cluster.png",
                     "window.png",
                     "view-change.png",
                     "picture-of-lock.svg",

@@ -9,6 +9,7 @@ import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.Evidence;
 import dev.ironwright.protocols.generator.GeneratedProject;
@@ -165,6 +166,9 @@ public record CodeGeneration(
                 var fullProject = withRuntime(project.checked(evidence));
                 writeProject(fullProject, editedFiles);
                 project.missingServerNotice().ifPresent(document::addMissingServerNotice);
+                for (var timer : ServerTrial.describeTimers(projectWithEdits)) {
+                    document.addNote(new Sentence(Severity.NEUTRAL, "timer: ", timer));
+                }
                 ServerTrial.warning(projectWithEdits, loadedModel.model())
                         .ifPresent(text -> document.addNote(Sentence.caution("Warning: ", text)));
                 yield document.writtenResult(

@@ -97,6 +97,10 @@ final class GenerationDocument {
                 Values.filter(
                         verification.orElseThrow().claims(),
                         it -> it.status().verdict() == ClaimVerdict.PROVED);
+        var clientCondition =
+                report.instance().setup().serves()
+                        ? ", if real clients send only what the model's clients can send"
+                        : "";
         var sentences = new ArrayList<Sentence>();
         Multimaps.index(proved, it -> it.status().scope())
                 .asMap()
@@ -109,7 +113,10 @@ final class GenerationDocument {
                             gap.isEmpty()
                                     ? Sentence.good(
                                             "Proved: ",
-                                            text + ". This covers the servers' settings.")
+                                            text
+                                                    + ". This covers the servers' settings"
+                                                    + clientCondition
+                                                    + ".")
                                     : Sentence.caution(
                                             "Proved: ",
                                             text

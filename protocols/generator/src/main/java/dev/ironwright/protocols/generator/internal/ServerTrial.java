@@ -4,17 +4,39 @@ import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.compile.MemoryLoader;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.runtime.ActionTimer;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.simulation.BusyActions;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Runs a generated project's servers in memory, to find actions that would keep them busy.
+/// Loads a generated project's servers in memory, to report when they take their actions.
 public final class ServerTrial {
 
     private ServerTrial() {}
+
+    /// Describes each timer, including those that only the name of an action implies.
+    public static List<String> describeTimers(GeneratedProject project) {
+        return project.server().stream()
+                .flatMap(className -> instantiate(project, className).timers().stream())
+                .map(ServerTrial::describe)
+                .toList();
+    }
+
+    private static String describe(ActionTimer timer) {
+        if (!timer.isRandomized()) {
+            return "%s repeats every %s ms".formatted(timer.action(), timer.millis());
+        }
+        var restarting =
+                timer.restartedBy().isEmpty()
+                        ? "no other action"
+                        : String.join(", ", timer.restartedBy());
+        return "%s waits %s to %s ms, restarted by %s"
+                .formatted(timer.action(), timer.millis(), 2 * timer.millis(), restarting);
+    }
 
     /// Returns the warning of [BusyActions], if any. The project must compile.
     public static Optional<String> warning(GeneratedProject project, Model model) {
