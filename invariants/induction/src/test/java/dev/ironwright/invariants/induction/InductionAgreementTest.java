@@ -75,6 +75,11 @@ class InductionAgreementTest {
         seeds(5, 200).forEach(seed -> assertFaultAgreement(seed, network));
     }
 
+    @Test
+    void counterexamplesSpendNoDropBudgetOnALossyNetwork() {
+        assertFaultAgreement(6, Network.UNORDERED_LOSSY);
+    }
+
     private static LongStream seeds(int from, int to) {
         return LongStream.range(from, to).map(Seeds::of);
     }

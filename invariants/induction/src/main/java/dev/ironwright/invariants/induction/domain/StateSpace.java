@@ -195,10 +195,12 @@ public final class StateSpace implements FactTable {
             instance.hosts().stream()
                     .filter(host -> mayCrash(environment, host))
                     .forEach(host -> queue.add(Environments.crashed(environment, host)));
-            if (environment.left().drops() > 0) {
+            // A network that has these faults by itself never spends their budgets.
+            var network = instance.setup().network();
+            if (network.consumes() && !network.loses() && environment.left().drops() > 0) {
                 queue.add(Environments.dropped(environment));
             }
-            if (environment.left().duplicates() > 0) {
+            if (network.consumes() && environment.left().duplicates() > 0) {
                 queue.add(Environments.doubled(environment));
             }
         }
