@@ -28,6 +28,13 @@ import java.util.Optional;
 @Tag("long")
 class LabMutantsTest {
 
+    /// This mutant has infinitely many views, but reaches the state limit before the depth limit.
+    private static final String ENDLESS_MUTANT =
+            """
+            GiveUp.step: drops the guard
+            - if (next == bounds.views()) return skip("is in the last view");\
+            """;
+
     @ParameterizedTest
     @FieldSource("dev.ironwright.launcher.grading.LabsTest#LABS")
     void gradingCatchesEveryMutantOfALabSolutionExceptThoseKnownToBeCorrect(String name)
@@ -70,7 +77,10 @@ class LabMutantsTest {
         // mutant.
         boolean stopped = failure.filter(it -> it.verdict().equals("holds-within")).isPresent();
         assertTrue(
-                !stopped || feedback.contains("--max-depth"), describe(mutant) + "\n" + feedback);
+                !stopped
+                        || feedback.contains("--max-depth")
+                        || describe(mutant).equals(ENDLESS_MUTANT),
+                describe(mutant) + "\n" + feedback);
         return failure.isEmpty();
     }
 
