@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--spark] [--caches …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--caches …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
@@ -9,6 +9,7 @@
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
 # --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
+# --idle        instead: CPU use and leader changes of three idle servers of MODEL; 2 minutes
 # --spark       instead: Spark against a local search, with a projection; 3 minutes
 # --start       instead: start-up time of the window and of "list", median of ten; needs no display
 # --tuples      instead: incremental against exhaustive invariant evaluation
@@ -19,7 +20,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 . "$root/.mvn/find-jdk.sh"
 
-only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' start='' spark='' caches=''
+only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' idle='' start='' spark='' caches=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -32,12 +33,13 @@ while [ $# -gt 0 ]; do
   --tuples) tuples=yes ;;
   --servers) servers=yes ;;
   --stores) stores=yes ;;
+  --idle) idle=$2 && shift ;;
   --spark) spark=yes ;;
   --start) start=yes ;;
   --caches) caches=yes && shift && break ;;
   --large) large=$2 && shift ;;
-  -h | --help) sed -n '2,16s/^# \{0,1\}//p' "$0" && exit 0 ;;
-  *) sed -n '2,16s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
+  -h | --help) sed -n '2,17s/^# \{0,1\}//p' "$0" && exit 0 ;;
+  *) sed -n '2,17s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
   esac
   shift
 done
@@ -78,7 +80,7 @@ if [ -n "$start" ]; then
   exit
 fi
 
-if [ -n "$allocation$tuples$servers$stores" ]; then
+if [ -n "$allocation$tuples$servers$stores$idle" ]; then
   say "Building the benchmarks …"
   "$root/mvnw" -q -f "$root/pom.xml" -Pstart -pl launcher/benchmarks -am package \
     dependency:build-classpath -Dmdep.outputFile=target/classpath >&2
@@ -116,6 +118,12 @@ if [ -n "$stores" ]; then
   } >"$work/report"
   cat "$work/report"
   [ -z "$write" ] || put stores <"$work/report"
+  exit
+fi
+
+if [ -n "$idle" ]; then
+  "$JAVA_HOME/bin/java" -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
+    dev.ironwright.benchmarks.servers.IdleCluster "$idle"
   exit
 fi
 
