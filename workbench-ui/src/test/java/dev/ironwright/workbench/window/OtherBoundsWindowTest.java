@@ -82,7 +82,7 @@ class OtherBoundsWindowTest {
     }
 
     @Test
-    void violationAtOtherBoundsIsAWarningWithATraceAndDeselectsTheLemmas() throws IOException {
+    void violationAtOtherBoundsFailsTheClaimWithATraceAndDeselectsTheLemmas() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var file = checkWithThreeRounds(window);
             window.until(
@@ -98,9 +98,8 @@ class OtherBoundsWindowTest {
             window.await(
                     inference.stateProperty(), InferenceViewModel.State.Finished.class::isInstance);
             window.screenshot("lemmas-with-known-violation");
-            assertTrue(Fx.call(() -> window.shows(".banner-caution")));
-            assertTrue(
-                    window.text("#banner-warnings").contains("rounds=4 violates OnlySentRounds"));
+            assertTrue(Fx.call(() -> window.shows(".banner-bad")));
+            assertTrue(window.text(".banner-detail").startsWith("violated 1 · at rounds=4"));
             assertTrue(Fx.call(() -> window.node("#insert-lemmas").isDisabled()));
 
             window.click(".why .open-trace");
@@ -154,7 +153,10 @@ class OtherBoundsWindowTest {
             window.click("#keep-edits");
             window.until("the second export", () -> window.shows("#export-files"));
             window.screenshot("export-kept");
-            assertTrue(Fx.call(() -> window.shows(".banner-good")));
+            assertTrue(Fx.call(() -> window.shows(".banner-bad")));
+            assertTrue(
+                    window.text(".banner-detail")
+                            .contains("OnlySentRounds is violated at rounds=4"));
             assertEquals(editedPom, Files.readString(project.resolve("pom.xml")));
 
             window.setBound("rounds", "4");

@@ -91,7 +91,8 @@ public record ClaimEvidence(
                 outcome instanceof InferenceOutcome.Violated it
                         ? withViolation(it.property(), instance)
                         : this;
-        for (var exploration : outcome.failedExplorations()) {
+        // The last violation is kept, and the first exploration is the closest.
+        for (var exploration : outcome.failedExplorations().reversed()) {
             if (exploration.violation().isPresent()) {
                 evidence =
                         evidence.withViolation(
