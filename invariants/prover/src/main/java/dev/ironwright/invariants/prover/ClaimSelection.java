@@ -4,11 +4,9 @@ import dev.ironwright.invariants.prover.source.SourceIndex;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
-import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Values;
-import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
 
@@ -19,7 +17,7 @@ import java.util.Set;
 
 /// The claims that a proof must establish, and those that it may use as lemmas.
 ///
-/// @param requiredClaims the requested safety claims, or all if none are requested
+/// @param requiredClaims the requested safety claims, and the lemmas that they name
 /// @param lemmas the other state invariants
 /// @param omittedClaims the reason why each remaining claim is not attempted, by name
 record ClaimSelection(
@@ -34,14 +32,15 @@ record ClaimSelection(
 
     /// Adds the claims marked [ProofOnly], except those that are nested in another protocol.
     static Model withProofOnlyClaims(Model model, SourceIndex sources) {
-        var ownClasses = Model.parts(model.type()).toList();
         return model.withAdditionalClaims(
-                Values.filter(
-                        sources.proofOnlyClasses(),
-                        type ->
-                                Model.isProofOnly(type)
-                                        && (ownClasses.contains(type)
-                                                || !isNestedInProtocol(type))));
+                Values.filter(proofOnlyClassesOf(model, sources), Model::isProofOnly));
+    }
+
+    static List<Class<?>> proofOnlyClassesOf(Model model, SourceIndex sources) {
+        var ownClasses = Model.parts(model.type()).toList();
+        return Values.filter(
+                sources.proofOnlyClasses(),
+                type -> ownClasses.contains(type) || !isNestedInProtocol(type));
     }
 
     private static boolean isNestedInProtocol(Class<?> type) {
@@ -54,8 +53,11 @@ record ClaimSelection(
     /// Classifies a model's claims.
     ///
     /// @throws IllegalArgumentException if a name is not that of a safety claim, or there is none
-    static ClaimSelection of(Model model, ProofRequest request) {
-        var propertyNames = request.propertyNames();
+    static ClaimSelection of(Model model, ProofRequest request, ProofPlans plans) {
+        var propertyNames =
+                request.propertyNames().isEmpty()
+                        ? Values.map(plans.theorem(), ClaimType::name)
+                        : request.propertyNames();
         var lemmaNames = request.strategy().lemmaNames();
         var safetyClaims = Values.filter(model.claims(), SymbolicClaim::isSafetyClaim);
         var safetyNames = Values.map(safetyClaims, ClaimType::name);
@@ -74,18 +76,19 @@ record ClaimSelection(
                         problem.formatted(name) + "; choose one of " + safetyNames);
             }
         }
-        var requiredClaims =
+        var requested =
                 Values.filter(
                         safetyClaims,
                         claim -> propertyNames.isEmpty() || propertyNames.contains(claim.name()));
+        var needed = plans.withLemmas(requested);
+        var requiredClaims = request.strategy().assumesLemmas() ? requested : needed;
         var lemmas =
                 Values.filter(
-                        safetyClaims,
+                        plans.cover(needed) ? needed : safetyClaims,
                         claim ->
                                 !requiredClaims.contains(claim)
                                         && lemmaNames.orElse(safetyNames).contains(claim.name())
-                                        && (claim.is(Invariant.class)
-                                                || claim.is(Witnessed.class)));
+                                        && SymbolicClaim.isStateInvariant(claim));
         var omittedClaims = new LinkedHashMap<String, String>();
         model.claims().stream()
                 .filter(claim ->

@@ -12,14 +12,17 @@ import dev.ironwright.invariants.prover.solver.QueryFolder;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.Property;
+import dev.ironwright.invariants.prover.system.Successors;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.system.SymbolicModel;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.invariants.prover.system.TransitionSystem;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,13 +50,16 @@ final class Obligations {
     /// @param subject the property, or the model for the absence of errors
     private record Key(Object subject, String name) {}
 
+    private record TranslatedPremise(Term formula, Set<String> functions) {}
+
     private record Discharge(Set<Property> premises, List<String> queryFiles) {}
 
     /// An obligation that stays open.
     ///
     /// @param answer the solver's last answer
     /// @param query the premises of the last attempt, and the negated goal
-    record Failure(OpenObligation obligation, Answer answer, List<Term> query) {}
+    record Failure(
+            OpenObligation obligation, Answer answer, List<Term> query, Set<Property> premises) {}
 
     private final SymbolicModel model;
     private final TransitionSystem system;
@@ -62,7 +68,8 @@ final class Obligations {
     private final Consumer<String> progressListener;
     private final Map<Key, Discharge> discharges = new LinkedHashMap<>();
     private final Map<FailedAttempt, Answer> failedAttempts = new HashMap<>();
-    private final Map<Property, Term> premiseFormulas = new HashMap<>();
+    private final Map<Property, TranslatedPremise> premiseFormulas = new HashMap<>();
+    private final Map<String, Successors> successorsByStep = new HashMap<>();
     private final AtomicInteger dischargedCount = new AtomicInteger();
     private List<GuessedInvariant> guesses = List.of();
     private SymbolicState state;
@@ -105,16 +112,27 @@ final class Obligations {
 
     /// Sets the generated invariants, which every obligation about a step assumes.
     void assumeGuesses(List<GuessedInvariant> newGuesses) {
-        if (!newGuesses.equals(guesses)) {
-            guesses = List.copyOf(newGuesses);
-            state = system.arbitraryState("", GuessedInvariant.rolesByPath(guesses));
+
+        if (!GuessedInvariant.rolesByPath(newGuesses)
+                .equals(GuessedInvariant.rolesByPath(guesses))) {
+            state = system.arbitraryState("", GuessedInvariant.rolesByPath(newGuesses));
             premiseFormulas.clear();
+            successorsByStep.clear();
         }
+        guesses = List.copyOf(newGuesses);
     }
 
     /// Shows that a property holds initially and that every step preserves it. Returns the
     /// obligations that stay open, and attempts each only when the stream reaches it.
     Stream<Failure> inductionFailures(Property property, List<Attempt> attempts) {
+        return inductionFailures(property, attempts, List.of());
+    }
+
+    /// Like the other overload, but also assumes lemmas after the step. Their proofs must not use the
+    /// property, and every attempt must have them as premises.
+    Stream<Failure> inductionFailures(
+            Property property, List<Attempt> attempts, List<SymbolicClaim> lemmasAfter) {
+        assert lemmasAfter.isEmpty() || !property.isStateInvariant();
         var steps = new ArrayList<Optional<String>>();
         steps.add(Optional.empty());
         system.stepNames().forEach(name -> steps.add(Optional.of(name)));
@@ -128,7 +146,7 @@ final class Obligations {
                                 property,
                                 new OpenObligation(name, step),
                                 attempts,
-                                () -> violationOf(property, step)))
+                                () -> violationOf(property, step, lemmasAfter)))
                 .flatMap(Optional::stream);
     }
 
@@ -136,14 +154,28 @@ final class Obligations {
         return inductionFailures(property, attempts).findFirst().isEmpty();
     }
 
-    private Term violationOf(Property property, Optional<String> step) {
+    private Term violationOf(
+            Property property, Optional<String> step, List<SymbolicClaim> lemmasAfter) {
         if (step.isEmpty()) {
             return system.anyInitialState(initial -> Terms.not(property.holdsInitially(initial)));
         }
-        return step.get().equals(EnvironmentSteps.STUTTERING)
-                ? Terms.not(property.holdsIn(state))
-                : system.anySuccessor(
-                        state, step.get(), next -> Terms.not(property.holdsForStep(state, next)));
+        if (step.get().equals(EnvironmentSteps.STUTTERING)) {
+            return Terms.not(property.holdsIn(state));
+        }
+        var successors =
+                successorsByStep.computeIfAbsent(
+                        step.get(), name -> system.successorsOf(state, name));
+        return successors.anyMatch(next -> {
+            var holds = property.holdsForStep(state, next);
+            boolean isUnaffected =
+                    property.isStateInvariant()
+                            && holds.isRenamingOf(translationOf(property).formula);
+            return isUnaffected
+                    ? Terms.FALSE
+                    : Terms.and(
+                            Terms.not(holds),
+                            Terms.and(Values.map(lemmasAfter, it -> it.holdsIn(next))));
+        });
     }
 
     /// Shows that a state invariant follows from other invariants in the same state.
@@ -156,6 +188,19 @@ final class Obligations {
                         Effort.FULL,
                         () -> claim.hasLeastViolation(state))
                 == Answer.UNSAT;
+    }
+
+    /// Shows that a state invariant follows from its declared lemmas. Returns the obligation if it stays open.
+    Optional<Failure> implicationFailure(SymbolicClaim claim, List<SymbolicClaim> lemmas) {
+        var obligation =
+                new OpenObligation(
+                        Optional.of(claim.name()), Optional.of(OpenObligation.IMPLICATION));
+        return prove(
+                        claim,
+                        obligation,
+                        List.of(new Attempt(lemmas, Effort.FULL)),
+                        () -> Terms.not(claim.holdsIn(state)))
+                .filter(failure -> failure.answer == Answer.SAT || !proveImplied(claim, lemmas));
     }
 
     /// Shows that no initializer fails. Returns the obligation if it stays open.
@@ -215,7 +260,7 @@ final class Obligations {
                 .filter(step ->
                         obligation.claimName().isPresent() && system.stepNames().contains(step))
                 .ifPresent(step -> query.add(Terms.not(model.stepFails(state, step))));
-        return Optional.of(new Failure(obligation, answer, query));
+        return Optional.of(new Failure(obligation, answer, query, allPremises));
     }
 
     private Answer discharge(
@@ -232,19 +277,49 @@ final class Obligations {
             return earlierAnswer;
         }
         progressListener.accept("trying to prove that " + key.name);
-        var result =
-                solver.refute(
-                        key.name,
-                        formulasOf(premises),
-                        Failures.attempt(violation).result(),
-                        effort);
+        var goal = Failures.attempt(violation).result();
+        var relevantPremises = withoutUnrelatedGuesses(premises, goal);
+        var result = solver.refute(key.name, formulasOf(relevantPremises), goal, effort);
         if (result.isProved()) {
-            discharges.put(key, new Discharge(premises, result.queryFiles()));
+            // The state itself depends on the guessed roles.
+            var used = new LinkedHashSet<>(premises);
+            used.removeIf(it ->
+                    !relevantPremises.contains(it) && ((GuessedInvariant) it).role().isEmpty());
+            discharges.put(key, new Discharge(used, result.queryFiles()));
             dischargedCount.set(discharges.size());
         } else {
             failedAttempts.put(attempt, result.answer());
         }
         return result.answer();
+    }
+
+    /// Omits the guesses about fields that occur neither in the goal nor in an assumed claim.
+    private Set<Property> withoutUnrelatedGuesses(Set<Property> premises, Term goal) {
+        var functions = stateFunctionsIn(goal);
+        premises.stream()
+                .filter(it -> !(it instanceof GuessedInvariant))
+                .forEach(it -> functions.addAll(translationOf(it).functions));
+        var related = new LinkedHashSet<>(premises);
+        related.removeIf(it ->
+                it instanceof GuessedInvariant
+                        && Collections.disjoint(functions, translationOf(it).functions));
+        return related;
+    }
+
+    private static Set<String> stateFunctionsIn(Term formula) {
+        var names = new HashSet<String>();
+        formula.forEachSubterm(it -> names.add(it.name()));
+        names.removeIf(it -> it.isEmpty() || it.startsWith(StatePaths.ofBound("")));
+        return names;
+    }
+
+    private TranslatedPremise translationOf(Property premise) {
+        return premiseFormulas.computeIfAbsent(
+                premise,
+                _ -> {
+                    var formula = premise.holdsIn(state);
+                    return new TranslatedPremise(formula, stateFunctionsIn(formula));
+                });
     }
 
     /// An earlier result is valid only if all of its premises are still available.
@@ -265,8 +340,8 @@ final class Obligations {
                 .filter(it -> !it.isTrue())
                 .forEach(it -> formulas.add(new Premise("on the bounds", it)));
         for (var premise : premises) {
-            var formula = premiseFormulas.computeIfAbsent(premise, _ -> premise.holdsIn(state));
-            formulas.add(new Premise(premise.name(), formula));
+
+            formulas.add(new Premise(premise.name(), translationOf(premise).formula));
         }
         return formulas;
     }

@@ -14,6 +14,13 @@ import java.util.Optional;
 /// @param actionName the action; empty if the obligation concerns the initial states
 public record OpenObligation(Optional<String> claimName, Optional<String> actionName) {
 
+    /// Stands for the action in the obligation that a claim's lemmas imply it.
+    public static final String IMPLICATION = "(implication)";
+
+    public boolean isImplication() {
+        return actionName.equals(Optional.of(IMPLICATION));
+    }
+
     /// Returns the obligation that a search's violation or error refutes.
     static OpenObligation refutedBy(Verdict verdict) {
         var lastStep =
@@ -38,6 +45,9 @@ public record OpenObligation(Optional<String> claimName, Optional<String> action
     public String description() {
         if (claimName.isEmpty()) {
             return actionName.orElse("each host initializer") + " runs without errors";
+        }
+        if (isImplication()) {
+            return claimName.get() + " follows from its lemmas";
         }
         return actionName
                 .map(action -> action + " preserves " + claimName.get())

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.prover;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.prover.validation.SolverCounterexample;
+import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.List;
 import java.util.Optional;
@@ -12,19 +13,25 @@ import java.util.Optional;
 /// @param shortCheck the search that preceded the proof
 /// @param failures the open obligations, in the order in which they were attempted
 /// @param unsupported the constructs outside the supported subset
+/// @param theorem the proved claims that the model's `@Theorem` names
 public record ProofFindings(
         Optional<Report> shortCheck,
         List<Failure> failures,
-        List<ProofOutcome.Unsupported> unsupported) {
+        List<ProofOutcome.Unsupported> unsupported,
+        List<ClaimType> theorem) {
 
     /// An open obligation, with the solver's answer.
     public record Failure(
             OpenObligation obligation,
             Answer answer,
             Optional<SolverCounterexample> counterexample) {
-        /// Returns true if a step of the compiled model breaks the claim.
+        /// Returns true if a step of the compiled model breaks the claim, or a state refutes its implication.
         public boolean breaksClaim() {
-            return counterexample.filter(it -> !it.trace().transitions().isEmpty()).isPresent();
+            return counterexample
+                    .filter(it ->
+                            !it.trace().transitions().isEmpty()
+                                    || (obligation.isImplication() && it.isConfirmed()))
+                    .isPresent();
         }
     }
 

@@ -33,6 +33,7 @@ public record ProofReport(
                     "the axioms about the sizes of finite sets",
                     "the Z3 solver");
 
+    static final String ANY_CLOCK = "A @Now component may take any value.";
     static final String FALSE_IN_SAMPLE = "false in a sampled state";
 
     /// The work that a run did.
@@ -71,6 +72,11 @@ public record ProofReport(
     /// Returns true for a lemma that was dropped because a sampled state violates it.
     public boolean isKnownToBeFalse(String lemmaName) {
         return FALSE_IN_SAMPLE.equals(omittedClaims.get(lemmaName));
+    }
+
+    /// Returns true if the proof does not rely on the domains of `@Now` components.
+    public boolean coversAnyClock() {
+        return assumptions.contains(ANY_CLOCK);
     }
 
     public boolean isProved() {

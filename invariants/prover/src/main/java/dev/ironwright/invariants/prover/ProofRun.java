@@ -61,6 +61,7 @@ final class ProofRun {
     private volatile List<String> generatedInvariants = List.of();
     private volatile List<String> validatedBounds = List.of();
     private volatile int comparisonCount;
+    private volatile List<ClaimType> theorem = List.of();
     private volatile IntSupplier obligationCount = () -> 0;
     private volatile IntSupplier solverCallCount = () -> 0;
     private volatile Optional<Report> shortCheck = Optional.empty();
@@ -187,7 +188,11 @@ final class ProofRun {
                     parameters,
                     assumptions,
                     isProved ? generatedInvariants : List.of(),
-                    new ProofFindings(shortCheck, analysis.failures(), unsupported),
+                    new ProofFindings(
+                            shortCheck,
+                            analysis.failures(),
+                            unsupported,
+                            isProved ? theorem : List.of()),
                     statistics);
         }
     }
@@ -245,7 +250,8 @@ final class ProofRun {
                                     translated.model(),
                                     translated.sizes(),
                                     obligations.state(),
-                                    search.claims());
+                                    search.claims(),
+                                    failure.premises());
                     finder.ifPresentOrElse(
                             it -> analysis.addExplained(failure, it, reader),
                             () -> analysis.add(failure));
@@ -292,6 +298,7 @@ final class ProofRun {
             }
         }
         provedClaims = names;
+        theorem = Values.filter(translated.plans().theorem(), it -> names.contains(it.name()));
         generatedInvariants = Values.map(search.guesses(), GuessedInvariant::name);
         return new ProofOutcome.Proved();
     }
@@ -319,10 +326,9 @@ final class ProofRun {
         progressListener.accept("comparing the translation with the compiled model");
         var model = translated.model();
         var samples = new Samples(model.system(), translated.sizes());
+        boolean isPlanned = translated.plans().cover(translated.selection().requiredClaims());
         var guessGroups =
-                Values.map(
-                        InvariantCandidates.of(model.system()),
-                        group -> Values.filter(group, samples::support));
+                Values.map(InvariantCandidates.of(model.system(), !isPlanned), samples::plausible);
         var requiredClaims =
                 Set.copyOf(
                         Values.filter(
@@ -340,7 +346,9 @@ final class ProofRun {
                 omittedClaims.put(claim.name(), ProofReport.FALSE_IN_SAMPLE);
             }
         }
-        var search = new ProofSearch(obligations, claims, requiredClaims, guessGroups);
+        var search =
+                new ProofSearch(
+                        obligations, claims, requiredClaims, guessGroups, translated.plans());
         var roles = GuessedInvariant.rolesByPath(search.guesses());
         comparisonCount =
                 new TranslationValidator(model, translated.claims(), samples, roles).validate();

@@ -21,8 +21,14 @@ import java.util.stream.Stream;
 /// Each claim is either *inductive*, assuming all claims before the step, or *implied* in the same
 /// state by the inductive claims and by claims that were shown to be implied earlier. A guess or a
 /// lemma that is neither is dropped, and everything that assumed it is proved again.
+///
+/// A claim that names its lemmas gets only those. If they imply it, the search never uses it to imply
+/// another claim, so implications cannot form a cycle.
 final class ProofSearch {
+    private static final Attempt WITHOUT_CLAIMS = new Attempt(List.of(), Effort.LOW);
+
     private final Obligations obligations;
+    private final ProofPlans plans;
     private final Set<SymbolicClaim> requiredClaims;
     private final List<SymbolicClaim> claims;
     private final List<List<GuessedInvariant>> guessGroups = new ArrayList<>();
@@ -36,7 +42,9 @@ final class ProofSearch {
             Obligations obligations,
             List<SymbolicClaim> claims,
             Set<SymbolicClaim> requiredClaims,
-            List<List<GuessedInvariant>> guessGroups) {
+            List<List<GuessedInvariant>> guessGroups,
+            ProofPlans plans) {
+        this.plans = plans;
         this.obligations = obligations;
         this.claims = new ArrayList<>(claims);
         this.requiredClaims = requiredClaims;
@@ -91,7 +99,9 @@ final class ProofSearch {
             var inductiveClaims = withoutImpliedClaims();
             var failedLemmas = new ArrayList<SymbolicClaim>();
             boolean hasFailed = false;
-            for (var claim : List.copyOf(inductiveClaims)) {
+            for (var claim :
+                    Values.filter(
+                            claims, it -> inductiveClaims.contains(it) || isDeclaredImplied(it))) {
                 var failure = failuresOf(claim, inductiveClaims).findFirst();
                 if (failure.isPresent() && requiredClaims.contains(claim)) {
                     hasFailed = true;
@@ -105,7 +115,12 @@ final class ProofSearch {
             }
             if (hasFailed || !claims.removeAll(failedLemmas)) {
                 boolean isProved =
-                        hasNone(obligations.stepFailures(attemptsWith(inductiveClaims)), onFailure)
+                        hasNone(
+                                        obligations.stepFailures(
+                                                Values.prepend(
+                                                        WITHOUT_CLAIMS,
+                                                        attemptsWith(inductiveClaims))),
+                                        onFailure)
                                 && !hasFailed;
                 if (isProved) {
                     obligations.requireConsistent(claims);
@@ -118,11 +133,18 @@ final class ProofSearch {
     /// Returns the open obligations of a claim. If the claim is not inductive but the other
     /// inductive claims imply it, it has none, and is removed from them.
     private Stream<Failure> failuresOf(SymbolicClaim claim, List<SymbolicClaim> inductiveClaims) {
+        var plan = plans.of(claim.type());
+        if (plan.isPresent()) {
+            return plannedFailuresOf(claim, plan.get());
+        }
         var attempts = attemptsWith(inductiveClaims);
         if (obligations.proveInductive(claim, attempts)) {
             return Stream.empty();
         }
-        var others = Values.filter(inductiveClaims, premise -> !premise.equals(claim));
+        var others =
+                Values.filter(
+                        inductiveClaims,
+                        premise -> !premise.equals(claim) && !isDeclaredImplied(premise));
         if (claim.isStateInvariant() && obligations.proveImplied(claim, others)) {
             inductiveClaims.remove(claim);
             return Stream.empty();
@@ -130,14 +152,43 @@ final class ProofSearch {
         return obligations.inductionFailures(claim, attempts);
     }
 
+    private boolean isDeclaredImplied(SymbolicClaim claim) {
+        return plans.of(claim.type()).filter(ProofPlans.Plan::isImplication).isPresent();
+    }
+
+    private Stream<Failure> plannedFailuresOf(SymbolicClaim claim, ProofPlans.Plan plan) {
+        var lemmas = Values.filter(claims, it -> plan.lemmas().contains(it.type()));
+        if (plan.isImplication()) {
+            return obligations.implicationFailure(claim, lemmas).stream();
+        }
+        var full = new Attempt(Values.append(lemmas, claim), Effort.FULL);
+        if (!claim.isStateInvariant()) {
+            return obligations.inductionFailures(claim, List.of(full), lemmas);
+        }
+        // Most steps preserve a claim about quorums without any other.
+        boolean comparesSizes =
+                claim.countsElements() && lemmas.stream().anyMatch(SymbolicClaim::countsElements);
+        return obligations.inductionFailures(
+                claim,
+                comparesSizes
+                        ? List.of(new Attempt(List.of(claim), Effort.LOW), full)
+                        : List.of(full));
+    }
+
+    private boolean isFullyPlanned() {
+        return plans.cover(Values.map(claims, SymbolicClaim::type));
+    }
+
     private void proveGuesses() {
         List<GuessedInvariant> failedGuesses;
         do {
             obligations.assumeGuesses(guesses());
             var attempts =
-                    List.of(
-                            new Attempt(claimsWithoutCounting(), Effort.LOW),
-                            new Attempt(claims(), Effort.LOW));
+                    isFullyPlanned()
+                            ? List.of(WITHOUT_CLAIMS)
+                            : List.of(
+                                    new Attempt(claimsWithoutCounting(), Effort.LOW),
+                                    new Attempt(claims(), Effort.LOW));
             failedGuesses =
                     Values.filter(guesses(), guess -> !obligations.proveInductive(guess, attempts));
             for (var group : guessGroups) {
@@ -161,16 +212,20 @@ final class ProofSearch {
     /// Proves as many of the invariants that count as possible to be implied, because they are
     /// costly as premises, and returns the other claims. Paxos's agreement is such an invariant.
     private List<SymbolicClaim> withoutImpliedClaims() {
+        var candidates = Values.filter(claims, it -> !isDeclaredImplied(it));
         var inductiveClaims = new HashSet<>(claimsWithoutCounting());
+        candidates.stream()
+                .filter(it -> plans.of(it.type()).isPresent())
+                .forEach(inductiveClaims::add);
         var impliedClaims = new HashSet<SymbolicClaim>();
         while (true) {
             var pendingClaims =
                     Values.filter(
-                            claims,
+                            candidates,
                             claim ->
                                     !inductiveClaims.contains(claim)
                                             && !impliedClaims.contains(claim));
-            var knownClaims = Values.filter(claims, claim -> !pendingClaims.contains(claim));
+            var knownClaims = Values.filter(candidates, claim -> !pendingClaims.contains(claim));
             boolean hasProgressed =
                     addFirstMatch(
                                     pendingClaims,
@@ -186,7 +241,7 @@ final class ProofSearch {
                                     inductiveClaims);
             if (!hasProgressed) {
                 return new ArrayList<>(
-                        Values.filter(claims, claim -> !impliedClaims.contains(claim)));
+                        Values.filter(candidates, claim -> !impliedClaims.contains(claim)));
             }
         }
     }

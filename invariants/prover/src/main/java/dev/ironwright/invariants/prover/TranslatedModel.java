@@ -31,6 +31,7 @@ import java.util.Map;
 /// @param omittedClaims the reason why each other claim is not attempted, by name
 record TranslatedModel(
         ModelSizes sizes,
+        ProofPlans plans,
         ClaimSelection selection,
         SymbolicModel model,
         List<SymbolicClaim> claims,
@@ -45,7 +46,14 @@ record TranslatedModel(
                         loadedModel,
                         request,
                         ClaimSelection.withProofOnlyClaims(loadedModel.model(), sources));
-        var selection = ClaimSelection.of(sizes.model(), request);
+        var declaredPlans =
+                ProofPlans.of(
+                        sizes.model(), ClaimSelection.proofOnlyClassesOf(sizes.model(), sources));
+        var plans =
+                request.strategy().lemmaNames().isPresent()
+                        ? declaredPlans.withoutLemmas()
+                        : declaredPlans;
+        var selection = ClaimSelection.of(sizes.model(), request, plans);
         var evaluator = new Evaluator(sources);
         var scope = request.scope();
         var bounds =
@@ -54,7 +62,9 @@ record TranslatedModel(
                         sizes.model().bounds(),
                         scope.keptMaximums(),
                         scope.fixedBounds());
-        var model = SymbolicModel.of(evaluator, sizes.model(), bounds, scope.network());
+        var model =
+                SymbolicModel.of(
+                        evaluator, sizes.model(), bounds, scope.network(), plans.allowsAnyClock());
         var types = new ArrayList<>(Values.concat(selection.requiredClaims(), selection.lemmas()));
         types.sort(Comparator.comparingInt(type -> sources.declarationIndexOf(type.record())));
         var claims = new ArrayList<SymbolicClaim>();
@@ -83,7 +93,7 @@ record TranslatedModel(
                 }
             }
         }
-        return new TranslatedModel(sizes, selection, model, claims, omitted);
+        return new TranslatedModel(sizes, plans, selection, model, claims, omitted);
     }
 
     /// Rejects a claim that the checker rejects, with the checker's explanation.
@@ -132,7 +142,21 @@ record TranslatedModel(
             }
         }
         if (sizes.model().actions().stream().anyMatch(ActionType::readsClock)) {
-            sentences.add("A @Now component takes only the values of its domain in the model.");
+            sentences.add(
+                    plans.allowsAnyClock()
+                            ? ProofReport.ANY_CLOCK
+                            : "A @Now component takes only the values of its domain in the model.");
+        }
+        var opaqueNames = model.system().opaqueNames();
+        if (!opaqueNames.isEmpty()) {
+            sentences.add(
+                    "This code is opaque, so nothing is proved about its results: "
+                            + String.join(", ", opaqueNames)
+                            + ".");
+            sentences.add(
+                    "Opaque code terminates, does not throw, and gives equal results for equal"
+                            + " arguments. Its results contain no null, no collection with a custom"
+                            + " order, and no destination that does not exist.");
         }
         sentences.add("The setup is valid, and states and messages hold no mutable collections.");
         sentences.add("No integer overflows.");

@@ -160,7 +160,6 @@ class FailedProofsTest {
                         .sorted();
         assertEquals(
                 List.of(
-                        "12 a collection inside a message, a set or a key: Note.message.about",
                         "15 the setting Setup.clocks",
                         "20 a hash code",
                         "20 a while loop",

@@ -77,8 +77,8 @@ class JavaSubsetTest {
             }
             """;
 
-    private static ProofReport proveAsLemmas(List<String> expressions) {
-        var lemmas = new StringBuilder();
+    private static ProofReport proveAsLemmas(String members, List<String> expressions) {
+        var lemmas = new StringBuilder(members);
         for (int i = 0; i < expressions.size(); i++) {
             lemmas.append(
                             "record Fact"
@@ -102,8 +102,13 @@ class JavaSubsetTest {
 
     /// Asserts that the reason to omit each expression, or "proved", starts with the given text.
     static void assertResults(String expectedResult, String expressionLines) {
+        assertResults(expectedResult, "", expressionLines);
+    }
+
+    /// Like the other overload, for expressions that use further members of the model.
+    static void assertResults(String expectedResult, String members, String expressionLines) {
         var expressions = expressionLines.lines().toList();
-        var report = proveAsLemmas(expressions);
+        var report = proveAsLemmas(members, expressions);
         var unexpectedResults = new TreeMap<String, String>();
         for (int i = 0; i < expressions.size(); i++) {
             var result =
@@ -180,10 +185,11 @@ class JavaSubsetTest {
     }
 
     @Test
-    void firstMatchWithADefaultIsRejectedForItsOrder() {
+    void firstMatchInAPredicateIsRejectedForItsOrder() {
         assertResults(
                 "not supported: a value that depends on the order",
-                "xs.stream().filter(x -> x > 1).findFirst().orElse(2) > 1");
+                "xs.stream().allMatch(y -> xs.stream().filter(x -> x > y).findFirst().orElse(y) >="
+                        + " y)");
     }
 
     @Test
@@ -208,7 +214,7 @@ class JavaSubsetTest {
                 a / b >= 0
                 ("n" + a).equals("n" + b)
                 List.copyOf(Set.copyOf(xs)).getFirst() > 0
-                xs.stream().filter(x -> x > 1).findFirst().get() > 1
+                for (int y : xs) { if (filter(xs, x -> x >= y).stream().findFirst().get() > y) return true; } return false;
                 new Square(a).hashCode() == a
                 """);
     }

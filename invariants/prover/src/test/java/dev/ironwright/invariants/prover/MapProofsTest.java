@@ -165,7 +165,7 @@ class MapProofsTest {
     }
 
     @Test
-    void mapInMessageIsUnsupportedAtItsLine() {
+    void messageMayHoldAMap() {
         var source =
                 edited(
                         edited(
@@ -174,9 +174,7 @@ class MapProofsTest {
                                 "record Store(int version, Map<Integer, Integer> log)"),
                         "new Store(self.version + 1)",
                         "new Store(self.version + 1, Map.of())");
-        assertEquals(
-                10,
-                assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome()).line());
+        TestModels.assertProved(prove(source));
     }
 
     @Test

@@ -26,82 +26,105 @@ final class RandomProvableSource {
     /// The expressions over the node `n`, by placeholder.
     private static final Map<String, List<String>> EXPRESSIONS =
             Map.of(
-                    "K", List.of("-1", "0", "1", "2"),
+                    "K",
+                    List.of("-1", "0", "1", "2"),
                     "I",
-                            lines(
-                                    """
-                                    n.level
-                                    n.level + 1
-                                    n.log.size()
-                                    n.vote.orElse(-1)
-                                    n.phase.ordinal()
-                                    n.log.indexOf(1)
-                                    #K
-                                    (#I - #I)
-                                    (#I) / 2
-                                    (#I) % 3
-                                    Math.floorMod(#I, 3)
-                                    Math.max(#I, #K)
-                                    Math.abs(#I)
-                                    (#B ? #I : #K)
-                                    (n.log.isEmpty() ? #K : n.log.getLast())
-                                    (switch (n.phase) { case IDLE -> #K; case BUSY -> #I; case DONE -> #K; })
-                                    """),
+                    lines(
+                            """
+                            n.level
+                            n.level + 1
+                            n.log.size()
+                            n.vote.orElse(-1)
+                            n.phase.ordinal()
+                            n.log.indexOf(1)
+                            n.vote.or(() -> n.log.stream().findFirst()).orElseGet(() -> #K)
+                            scramble(#I)
+                            total(n.log)
+                            new Box(#I).twice()
+                            #K
+                            (#I - #I)
+                            (#I) / 2
+                            (#I) % 3
+                            Math.floorMod(#I, 3)
+                            Math.max(#I, #K)
+                            Math.abs(#I)
+                            (#B ? #I : #K)
+                            (n.log.isEmpty() ? #K : n.log.getLast())
+                            (switch (n.phase) { case IDLE -> #K; case BUSY -> #I; case DONE -> #K; })
+                            """),
                     "B",
-                            lines(
-                                    """
-                                    n.flag
-                                    !n.flag
-                                    n.vote.isEmpty()
-                                    n.log.isEmpty()
-                                    n.senders.isEmpty()
-                                    (n.senders.size() < 2)
-                                    (n.phase != Phase.DONE)
-                                    (n.phase == Phase.IDLE)
-                                    (n.level >= 0)
-                                    (#I <= #K)
-                                    (#I != #I)
-                                    (#I >= #K)
-                                    (#B || #B)
-                                    (#B ^ #B)
-                                    !n.log.contains(#K)
-                                    !n.vote.equals(Optional.of(#K))
-                                    n.log.stream().allMatch(entry -> entry >= #K)
-                                    !hasEntryAbove(n.log, #K)
-                                    """),
+                    lines(
+                            """
+                            n.flag
+                            !n.flag
+                            n.vote.isEmpty()
+                            n.log.isEmpty()
+                            n.senders.isEmpty()
+                            (n.senders.size() < 2)
+                            (n.phase != Phase.DONE)
+                            (n.phase == Phase.IDLE)
+                            (n.level >= 0)
+                            (#I <= #K)
+                            (#I != #I)
+                            (#I >= #K)
+                            (#B || #B)
+                            (#B ^ #B)
+                            !n.log.contains(#K)
+                            !n.vote.equals(Optional.of(#K))
+                            n.log.stream().allMatch(entry -> entry >= #K)
+                            !hasEntryAbove(n.log, #K)
+                            (Phase.values()[Math.floorMod(#I, 3)] != n.phase)
+                            new Box(n.level).equals(new Box(#K))
+                            """),
                     "U",
-                            lines(
-                                    """
-                                    with(Node::flag, #B)
-                                    with(Node::level, #I)
-                                    with(Node::phase, #B ? Phase.BUSY : Phase.DONE)
-                                    with(Node::vote, Optional.of(#I))
-                                    with(Node::vote, n.vote.filter(value -> value > #K))
-                                    with(Node::log, append(n.log, #I))
-                                    with(Node::log, n.log.isEmpty() ? n.log : tail(n.log))
-                                    with(Node::senders, plus(n.senders, host))
-                                    with(Node::senders, minus(n.senders, host))
-                                    """),
+                    lines(
+                            """
+                            with(Node::flag, #B)
+                            with(Node::level, #I)
+                            with(Node::phase, #B ? Phase.BUSY : Phase.DONE)
+                            with(Node::vote, Optional.of(#I))
+                            with(Node::vote, n.vote.filter(value -> value > #K))
+                            with(Node::log, append(n.log, #I))
+                            with(Node::vote, n.log.stream().max(Comparator.comparingInt(Math::abs)))
+                            with(Node::vote, n.log.stream().min((x, y) -> y - x))
+                            with(Node::senders, withPeers(n.senders, at, #K))
+                            with(Node::log, n.log.isEmpty() ? n.log : tail(n.log))
+                            with(Node::senders, plus(n.senders, host))
+                            with(Node::senders, minus(n.senders, host))
+                            """),
                     "O",
-                            lines(
-                                    """
-                                    to(n.#U)
-                                    to(n.#U.#U)
-                                    to(n.#U).send(host, new Note(#I))
-                                    to(n).broadcast(at.peers(), new Note(#K))
-                                    oneOf(to(n.#U), to(n).send(at.self(), new Note(#I)))
-                                    """),
+                    lines(
+                            """
+                            to(n.#U)
+                            to(n.#U.#U)
+                            to(n.#U).send(host, new Note(#I))
+                            to(n).broadcast(at.peers(), new Note(#K))
+                            to(n).send(host, new Parcel(n.log, #B ? new Blank() : new Names(n.senders)))
+                            sendLog(to(n.#U), n.log, host)
+                            oneOf(to(n.#U), to(n).send(at.self(), new Note(#I)))
+                            """),
+                    "S",
+                    lines(
+                            """
+                            move
+                            move.send(at.next(), new Note(#K))
+                            Outcome.oneOf(List.of(move, Outcome.to(n.with(Node::level, #K))))
+                            bounds.key < 1000 ? move : Outcome.oneOf(List.of(move, move.send(at.self(), new Note(#K))))
+                            """),
                     "L",
-                            lines(
-                                    """
-                                    (At<Node> a) implements Invariant { public boolean holds() { var n = a.state(); return #B; } }
-                                    (At<Node> a) implements Invariant { public boolean holds() { var n = a.state(); return #B || #B; } }
-                                    (At<Node> a) implements Invariant { public boolean holds() { var n = a.state(); return !n.senders.contains(a.id()) || #B; } }
-                                    (Packet<Note> p) implements Invariant { public boolean holds() { return p.message().value != #K; } }
-                                    (Packet<Note> p, At<Node> a) implements Invariant { public boolean holds() { var n = a.state(); return !p.source().equals(a.id()) || #B; } }
-                                    (Hosts<Node> all) implements Invariant { public boolean holds() { return all.states().anyMatch(n -> #B); } }
-                                    (Hosts<Node> all) implements Invariant { public boolean holds() { return 2 * all.states().filter(n -> #B).count() > all.size(); } }
-                                    """));
+                    lines(
+                            """
+                            (At<Node> a) implements Invariant { public boolean holds() { var n = a.state(); return #B; } }
+                            (At<Node> a) implements Invariant { public boolean holds() { var n = a.state(); return #B || #B; } }
+                            (At<Node> a) implements Invariant { public boolean holds() { var n = a.state(); return !n.senders.contains(a.id()) || #B; } }
+                            (Packet<Note> p) implements Invariant { public boolean holds() { return p.message().value != #K; } }
+                            (Packet<Parcel> p) implements Invariant { public boolean holds() { return !p.message().log.contains(#K); } }
+                            (Packet<Parcel> p) implements Invariant { public boolean holds() { return !(p.message().label instanceof Names(var hosts) && hosts.contains(p.source())); } }
+                            (Hosts<Node> all) implements Invariant { public boolean holds() { return all.states().filter(n -> #B).count() >= all.stream().filter(a -> a.id().index() > #K).count(); } }
+                            (Packet<Note> p, At<Node> a) implements Invariant { public boolean holds() { var n = a.state(); return !p.source().equals(a.id()) || #B; } }
+                            (Hosts<Node> all) implements Invariant { public boolean holds() { return all.states().anyMatch(n -> #B); } }
+                            (Hosts<Node> all) implements Invariant { public boolean holds() { return 2 * all.states().filter(n -> #B).count() > all.size(); } }
+                            """));
 
     private static final String MODEL =
             """
@@ -115,10 +138,35 @@ final class RandomProvableSource {
                 record Node(int level, boolean flag, Phase phase, Optional<Integer> vote, List<Integer> log,
                         Set<HostId> senders) implements Copyable<Node> {}
                 record Note(int value) implements Message {}
+                sealed interface Label {}
+                record Blank() implements Label {}
+                record Names(Set<HostId> hosts) implements Label {}
+                record Parcel(List<Integer> log, Label label) implements Message {}
+                @Opaque record Box(int value) { int twice() { return (value & 3) << 1; } }
+                @Opaque static int scramble(int value) { return (value ^ 1) & 3; }
+                @Opaque static int total(List<Integer> log) { return log.stream().mapToInt(x -> x & 1).sum(); }
+                static Set<HostId> withPeers(Set<HostId> hosts, Local at, int first) {
+                    for (var peer : at.peers()) { if (peer.index() >= first) hosts = plus(hosts, peer); }
+                    return hosts;
+                }
+                static Outcome<Node> sendLog(Outcome.Move<Node> move, List<Integer> log, HostId host) {
+                    for (int entry : log) move = move.send(host, new Note(entry));
+                    return move;
+                }
+                static Outcome<Node> start(Local at, Bounds bounds, Node n) {
+                    var move = Outcome.to(n);
+                    return at.index() > 1 ? move : #S;
+                }
+                record Unpack() implements Receive<Node, Parcel> {
+                    public Outcome<Node> step(Node n, Packet<Parcel> in, Local at) {
+                        return in.message().label instanceof Names(var hosts)
+                                ? to(n.with(Node::senders, hosts)) : to(n.with(Node::log, in.message().log));
+                    }
+                }
 
                 public Setup setup(Bounds bounds) {
                     return new Setup()
-                        .hosts(Node.class, bounds.nodes(), at -> Outcome.to(
+                        .hosts(Node.class, bounds.nodes(), at -> start(at, bounds,
                             new Node(0, at.index() == #K, Phase.IDLE, Optional.empty(), List.of(), Set.of())))
                         .over(Network.$NETWORK)
                         .faults(new Faults()$FAULTS);

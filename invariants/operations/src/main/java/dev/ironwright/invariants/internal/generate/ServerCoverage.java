@@ -1,15 +1,18 @@
 package dev.ironwright.invariants.internal.generate;
 
-import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.protocols.Capacity;
+import dev.ironwright.protocols.Replicated;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,8 +56,12 @@ record ServerCoverage(
     }
 
     /// Returns a reason why the proof of a claim does not cover the servers, if there is one.
-    Optional<String> proofGap(ProofRequest.Scope scope, String claimName) {
-        var model = loaded.model();
+    Optional<String> proofGap(ClaimEvidence.Proof proof, ClaimType claim) {
+        var scope = proof.scope();
+        var model =
+                loaded.model().claim(claim.name()).isPresent()
+                        ? loaded.model()
+                        : loaded.model().withAdditionalClaims(List.of(claim.record()));
         Instance running;
         try {
             // This enforces the ranges and the other conditions on bounds, which a proof assumes.
@@ -78,12 +85,22 @@ record ServerCoverage(
         if (scope.network().orElse(running.setup().network()) != exported.setup().network()) {
             return Optional.of("servers use the model's default network");
         }
-        if (running.model().claim(claimName).isEmpty()) {
+        if (running.model().claim(claim.name()).isEmpty()) {
             return Optional.of("its @When condition is false for the servers");
         }
         return running.setup().excluding(List.of()).isPresent()
                 ? Optional.of("servers ignore `where` conditions")
-                : clockGap();
+                : clockGap()
+                        .filter(_ ->
+                                !proof.report().coversAnyClock() || !hasAllClockActions(running));
+    }
+
+    /// An action whose clock has no readings in the model takes no steps in a proof.
+    private static boolean hasAllClockActions(Instance instance) {
+        var names = Values.map(instance.actions(), it -> it.type().name());
+        return instance.model().actions().stream()
+                .filter(ActionType::readsClock)
+                .allMatch(it -> names.contains(it.name()));
     }
 
     /// Returns what every result assumes of a deployment.
@@ -91,9 +108,15 @@ record ServerCoverage(
         var parameters =
                 "that parameters, even those marked @Tuning, never change and are equal on all"
                         + " servers";
-        return checked.setup().serves()
-                ? List.of(
-                        parameters, "that real clients send only what the model's clients can send")
-                : List.of(parameters);
+        var assumptions = new ArrayList<>(List.of(parameters));
+        if (checked.setup().serves()) {
+            assumptions.add("that real clients send only what the model's clients can send");
+        }
+        if (loaded.model().type().isAnnotationPresent(Replicated.class)) {
+            assumptions.add(
+                    "any replacement of a server that lost its disk, which is not a step of the"
+                            + " model");
+        }
+        return assumptions;
     }
 }

@@ -8,6 +8,7 @@ import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,12 +17,14 @@ import java.util.Optional;
 
 /// The record of what is known about an exported model, for its README and the JSON output.
 ///
+/// @param theorem the proved claims that the model's `@Theorem` names
 /// @param failures the known violations and errors, including those at other bounds
 /// @param uncheckedSettings the servers' settings that differ from those of the search
 /// @param searchLimits the constraints of the search, which servers ignore
 /// @param trusted the parts that are neither proved nor tested by this export
 public record Verification(
         List<VerifiedClaim> claims,
+        List<String> theorem,
         List<String> failures,
         List<String> uncheckedSettings,
         List<String> searchLimits,
@@ -66,15 +69,19 @@ public record Verification(
     static Verification of(
             Loaded loaded, LivenessReport search, ClaimEvidence evidence, ServerCoverage coverage) {
         var claims = new ArrayList<VerifiedClaim>();
-        for (var claim : loaded.model().claims()) {
+        var theorem =
+                evidence.proofs().values().stream()
+                        .flatMap(it -> it.report().findings().theorem().stream())
+                        .distinct()
+                        .toList();
+        var proofOnlyClaims =
+                Values.filter(theorem, it -> loaded.model().claim(it.name()).isEmpty());
+        for (var claim : Values.concat(proofOnlyClaims, loaded.model().claims())) {
             var kind = ClaimKind.of(claim);
             if (kind.canBeOmitted()) {
                 var status = evidence.statusOf(claim.name(), ClaimStatus.of(claim.name(), search));
                 var proof = evidence.proofs().get(claim.name());
-                var gap =
-                        proof == null
-                                ? coverage.searchGap()
-                                : coverage.proofGap(proof.scope(), claim.name());
+                var gap = proof == null ? coverage.searchGap() : coverage.proofGap(proof, claim);
                 var comment = loaded.sources().doc(claim.record()).orElse("").strip();
                 claims.add(
                         new VerifiedClaim(
@@ -92,6 +99,7 @@ public record Verification(
                         : Values.concat(ALWAYS_TRUSTED, ProofReport.TRUSTED_PARTS);
         return new Verification(
                 List.copyOf(claims),
+                Values.map(theorem, ClaimType::name),
                 evidence.failures(),
                 coverage.uncheckedSettings(),
                 coverage.searchLimits(),

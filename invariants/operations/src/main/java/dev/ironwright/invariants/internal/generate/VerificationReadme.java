@@ -2,6 +2,8 @@ package dev.ironwright.invariants.internal.generate;
 
 import com.google.common.collect.Multimaps;
 
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.parts.Readme;
 
@@ -36,6 +38,28 @@ final class VerificationReadme {
         if (verification.claims().isEmpty()) {
             blocks.add("The model has no claims, so nothing about its behaviour was verified.");
         } else {
+            var theorem =
+                    Values.filter(
+                            verification.claims(),
+                            it ->
+                                    verification.theorem().contains(it.name())
+                                            && it.status().verdict() == ClaimVerdict.PROVED);
+            if (!theorem.isEmpty()) {
+                blocks.add(
+                        "**Theorem.** In all executions of the model, under the assumptions below"
+                                + " the table:");
+                blocks.add(
+                        list(
+                                Values.map(
+                                        theorem,
+                                        it ->
+                                                "`"
+                                                        + it.name()
+                                                        + "`"
+                                                        + (it.comment().isEmpty()
+                                                                ? ""
+                                                                : ": " + it.comment()))));
+            }
             blocks.add(table(verification.claims()));
             blocks.add(
                     "A claim that *holds* was checked only at the given bounds. The last column"

@@ -78,6 +78,14 @@ record OpenObligationsSection(
         var origin = " from a state that may be unreachable";
         var caption = action + " " + effect + ProofDocument.boundsPhrase(instance) + "," + origin;
         var title = effect + " in " + action + origin;
+        if (failure.obligation().isImplication()) {
+            title = "in which the lemmas of " + claim.orElseThrow() + " hold";
+            caption =
+                    "A state "
+                            + title
+                            + ProofDocument.boundsPhrase(instance)
+                            + ", which may be unreachable";
+        }
         var detail =
                 counterexample
                         .violatedClaim()
@@ -97,6 +105,11 @@ record OpenObligationsSection(
                                 1,
                                 "false: " + ModelDescriptions.formatClaimInstance(it, instance)));
         counterexample.error().ifPresent(it -> out.add(new DocumentBlock.ModelError(it, sources)));
+        if (!counterexample.hiddenLemmas().isEmpty()) {
+            out.addItems(
+                    "Invariants that exclude this state, but are not in the claim's @Proof",
+                    counterexample.hiddenLemmas());
+        }
         if (!counterexample.isConfirmed()) {
             out.addText("The compiled model does not confirm this counterexample.");
         }
@@ -139,11 +152,12 @@ record OpenObligationsSection(
         if (failure.counterexample().isPresent()) {
             return failure.counterexample().get().isConfirmed()
                     ? "The step fails in the state shown. Add a lemma that excludes this state, or"
-                            + " a guard to the action."
+                            + " a guard to the action. If the claims have @Proof annotations, name"
+                            + " that lemma in a @Proof of the action."
                     : "The translation is less precise than the model in the state shown: it"
-                          + " ignores the order of collections, early exits from streams, and"
-                          + " refinements by several steps. Avoid those, or exclude the state by a"
-                          + " lemma. If the code uses none, please report a bug.";
+                            + " ignores opaque code, the order of collections, early exits from"
+                            + " streams, and refinements by several steps. Avoid those, or exclude"
+                            + " the state by a lemma. If the code uses none, please report a bug.";
         }
         return failure.answer() == Answer.SAT
                 ? "It answered sat, but no small counterexample was found, so another --seed will"

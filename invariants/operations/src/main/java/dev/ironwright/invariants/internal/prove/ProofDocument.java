@@ -87,7 +87,8 @@ public record ProofDocument(
                         proofReport.findings().failures(), loadedModel.sources(), out);
         obligations.addList();
         switch (proofReport.outcome()) {
-            case ProofOutcome.Proved _ -> addProof(out);
+            case ProofOutcome.Proved _ ->
+                    new ProvedSection(proofReport, loadedModel.sources()).addTo(out);
             case ProofOutcome.Conditional(var _, var assumedNames) -> {
                 out.addItems("Assumed without proof", assumedNames);
                 addDroppedLemmas(out);
@@ -225,45 +226,6 @@ public record ProofDocument(
                 .map(file -> new Span(file, line, line));
     }
 
-    private void addProof(DocumentBuilder out) {
-        out.addHeading("Proved claims");
-        out.addItems("", proofReport.provedClaims());
-        if (!proofReport.generatedInvariants().isEmpty()) {
-            out.addHeading("Generated invariants, also proved");
-            out.addItems("", proofReport.generatedInvariants());
-        }
-        if (!proofReport.omittedClaims().isEmpty()) {
-            out.addHeading("Not covered by this proof");
-            proofReport
-                    .omittedClaims()
-                    .forEach((claimName, reason) -> out.addText(claimName + ": " + reason));
-        }
-        if (!proofReport.assumptions().isEmpty()) {
-            out.addHeading("Assumptions");
-            proofReport.assumptions().forEach(out::addText);
-        }
-        out.addHeading("Trusted");
-        out.addText(
-                "The proof relies on " + TextFormat.joinWithAnd(ProofReport.TRUSTED_PARTS) + ".");
-        var statistics = proofReport.statistics();
-        var validatedBounds =
-                statistics.validatedBounds().stream().filter(it -> !it.isEmpty()).toList();
-        out.addText(
-                "The translation agreed with the compiled model in %s%s."
-                        .formatted(
-                                formatCount(statistics.comparisonCount(), "comparison"),
-                                validatedBounds.isEmpty()
-                                        ? ""
-                                        : ", at " + String.join("; ", validatedBounds)));
-        out.addGap();
-        out.addItems(
-                "",
-                List.of(
-                        formatCount(statistics.obligationCount(), "obligation"),
-                        formatCount(statistics.solverCallCount(), "solver call"),
-                        TextFormat.formatDuration(statistics.elapsed())));
-    }
-
     private void addDroppedLemmas(DocumentBuilder out) {
         var droppedLemmas = proofReport.droppedLemmas();
         if (!droppedLemmas.isEmpty()) {
@@ -386,7 +348,7 @@ public record ProofDocument(
                         claimNames.size() == 1
                                 ? claimNames.getFirst() + " holds"
                                 : claimNames.size() + " claims hold",
-                        parameters.isEmpty() ? "" : " with " + TextFormat.joinWithAnd(parameters),
+                        parameters.isEmpty() ? "" : " with " + ProvedSection.summaryOf(parameters),
                         proofReport.assumptions().isEmpty() ? "" : ", under the listed assumptions",
                         lemmaNames.isEmpty()
                                 ? ""

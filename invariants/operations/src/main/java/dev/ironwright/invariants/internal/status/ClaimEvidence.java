@@ -2,6 +2,7 @@ package dev.ironwright.invariants.internal.status;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
+import dev.ironwright.invariants.internal.prove.ProvedSection;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
@@ -51,7 +52,11 @@ public record ClaimEvidence(
                     ("The claim holds in all executions " + conditions.strip()).strip() + ".";
             return new ClaimStatus(
                     ClaimVerdict.PROVED,
-                    conditions.strip(),
+                    conditions
+                            .replace(
+                                    TextFormat.joinWithAnd(parameters),
+                                    ProvedSection.summaryOf(parameters))
+                            .strip(),
                     String.join(" ", Values.prepend(sentence, report.assumptions())));
         }
     }

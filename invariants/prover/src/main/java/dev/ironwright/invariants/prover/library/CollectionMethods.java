@@ -50,8 +50,9 @@ final class CollectionMethods {
         return switch (call.qualifiedSignature()) {
             case "Arrays.stream/1" -> call.spreadArguments();
             case "Stream.empty/0" -> SymbolicCollection.EMPTY;
-            case "List.copyOf/1", "StreamSupport.stream/2" -> call.collection(0).asList();
-            case "Set.copyOf/1" -> call.collection(0).toSet();
+            case "List.copyOf/1", "ImmutableList.copyOf/1", "StreamSupport.stream/2" ->
+                    call.collection(0).asList();
+            case "Set.copyOf/1", "ImmutableSet.copyOf/1" -> call.collection(0).toSet();
             case "Stream.concat/2" -> call.collection(0).concat(call.collection(1));
             case "IntStream.range/2", "LongStream.range/2" ->
                     SymbolicCollection.range(call.integer(0), call.integer(1));
@@ -59,9 +60,9 @@ final class CollectionMethods {
                     SymbolicCollection.range(
                             call.integer(0), Terms.plus(call.integer(1), Terms.ONE));
             case "Collectors.toSet/0", "Collectors.toUnmodifiableSet/0" ->
-                    new Value.Opaque(Collector.TO_SET);
+                    new Value.Internal(Collector.TO_SET);
             case "Collectors.toList/0", "Collectors.toUnmodifiableList/0" ->
-                    new Value.Opaque(Collector.TO_LIST);
+                    new Value.Internal(Collector.TO_LIST);
             case "Collections.nCopies/2" -> {
                 Failures.failIf(Terms.less(call.integer(0), Terms.ZERO));
                 yield SymbolicCollection.indices(call.integer(0)).map(_ -> call.argument(1));
@@ -115,7 +116,7 @@ final class CollectionMethods {
             case "stream/0", "boxed/0", "spliterator/0", "asLongStream/0" -> elements.asList();
             case "toList/0" -> elements.evaluated().asList();
             case "toArray/0" ->
-                    new Value.Opaque(new LibraryCall.Array(elements.evaluated().asList()));
+                    new Value.Internal(new LibraryCall.Array(elements.evaluated().asList()));
             case "collect/1" ->
                     call.argument(0).payloadAs(Collector.class) == Collector.TO_SET
                             ? elements.evaluated().toSet()
@@ -137,6 +138,14 @@ final class CollectionMethods {
             case "findFirst/0", "findAny/0" ->
                     new Value.OptionalValue(
                             Terms.not(elements.isEmpty()), Choices.anyElementOf(elements));
+            case "min/0", "max/0" -> Extremes.ofStream(elements, call);
+            case "min/1", "max/1" -> Ordering.of(call.argument(0)).extremeOf(elements, call);
+            default -> callByPosition(elements, call);
+        };
+    }
+
+    private static Value callByPosition(SymbolicCollection elements, LibraryCall call) {
+        return switch (call.signature()) {
             case "get/1" -> elements.get(call.integer(0));
             case "getFirst/0" -> elements.get(Terms.ZERO);
             case "getLast/0" -> elements.get(Terms.minus(elements.size(), Terms.ONE));
@@ -153,7 +162,21 @@ final class CollectionMethods {
                                         Terms.atMost(call.integer(1), elements.size()))));
                 yield slice(elements, call.integer(0), call.integer(1));
             }
-            case "min/0", "max/0" -> Extremes.ofStream(elements, call);
+            case "limit/1" -> {
+                var limit = call.integer(0);
+                Failures.failIf(Terms.less(limit, Terms.ZERO));
+                var size = elements.evaluated().size();
+                yield slice(
+                        elements,
+                        Terms.ZERO,
+                        Terms.conditional(Terms.less(limit, size), limit, size));
+            }
+            case "reversed/0" -> {
+                var last = Terms.minus(elements.size(), Terms.ONE);
+                yield SymbolicCollection.indices(elements.size())
+                        .map(it -> elements.elementAt(Terms.minus(last, it.term())))
+                        .evaluated();
+            }
             case "indexOf/1" ->
                     Value.of(
                             Terms.least(

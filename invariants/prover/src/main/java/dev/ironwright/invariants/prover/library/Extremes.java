@@ -19,11 +19,7 @@ public final class Extremes {
     /// An `OptionalInt` or an `OptionalLong`, which is never equal to an `Optional`.
     record OptionalNumber(OptionalValue optional) {
         Value call(LibraryCall call) {
-            return OptionalMethods.call(
-                    optional,
-                    call.name().startsWith("getAs")
-                            ? new LibraryCall(call.owner(), "get", call.arguments())
-                            : call);
+            return OptionalMethods.call(optional, call);
         }
     }
 
@@ -55,12 +51,21 @@ public final class Extremes {
     /// Evaluates `Collections.min` or `Collections.max`.
     static Value ofCollection(LibraryCall call) {
         Failures.failIf(call.collection(0).isEmpty());
-        return of(call.collection(0), call.name().equals("max"));
+        boolean isNatural = call.arguments().size() == 1;
+        var areIntegers =
+                call.collection(0)
+                        .allMatch(it ->
+                                Terms.truth(it instanceof Scalar scalar && scalar.isInteger()));
+        if (isNatural && areIntegers.isTrue()) {
+            return of(call.collection(0), call.name().equals("max"));
+        }
+        var order = isNatural ? call.naturalOrder() : Ordering.of(call.argument(1));
+        return order.extremeOf(call.collection(0), call).content();
     }
 
     /// Evaluates `min` or `max` on a primitive stream.
     static Value ofStream(SymbolicCollection integers, LibraryCall call) {
-        return new Value.Opaque(
+        return new Value.Internal(
                 new OptionalNumber(
                         new OptionalValue(
                                 Terms.not(integers.isEmpty()),

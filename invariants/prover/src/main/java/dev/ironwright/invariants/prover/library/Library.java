@@ -14,9 +14,9 @@ import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Composite;
+import dev.ironwright.invariants.prover.value.Value.Internal;
 import dev.ironwright.invariants.prover.value.Value.Lambda;
 import dev.ironwright.invariants.prover.value.Value.Marker;
-import dev.ironwright.invariants.prover.value.Value.Opaque;
 import dev.ironwright.invariants.prover.value.Value.OptionalValue;
 import dev.ironwright.invariants.prover.value.Value.Scalar;
 import dev.ironwright.protocols.At;
@@ -55,8 +55,11 @@ public final class Library {
         if (isPlainRecord(type)) {
             return new Composite(type, arguments);
         }
+        if (Outcome.class.isAssignableFrom(type)) {
+            return Outcomes.construct(type, arguments);
+        }
         if (type == Setup.class && arguments.isEmpty()) {
-            return new Opaque(Layout.EMPTY);
+            return new Internal(Layout.EMPTY);
         }
         if ((Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
                 && arguments.stream().anyMatch(Scalar.class::isInstance)) {
@@ -66,7 +69,7 @@ public final class Library {
             return MapMethods.construct(arguments);
         }
         if (type == Faults.class && arguments.isEmpty()) {
-            return new Opaque(SymbolicFaults.NONE);
+            return new Internal(SymbolicFaults.NONE);
         }
         return CollectionMethods.construct(type, arguments);
     }
@@ -78,23 +81,27 @@ public final class Library {
         return switch (call.owner()) {
             case "Math", "Integer", "Long" -> NumberMethods.callStatic(call);
             case "Values" -> ValuesMethods.callStatic(call);
-            case "Map" -> MapMethods.callStatic(call);
+            case "Comparator", "Entry" -> Ordering.callStatic(call);
+            case "Map", "TreePMap" -> MapMethods.callStatic(call);
             case "Outcome", "HostId" -> ModellingMethods.callStatic(call);
             case "Optional" -> OptionalMethods.callStatic(call);
             default ->
                     switch (call.qualifiedSignature()) {
                         case "Objects.equals/2" ->
                                 Value.of(Equality.of(call.argument(0), call.argument(1)));
-                        case "Objects.isNull/1" -> Value.of(Nulls.isNull(call.argument(0)));
+                        case "Objects.isNull/1" -> Value.of(Nulls.test(call.argument(0)));
                         case "Objects.nonNull/1" ->
-                                Value.of(Terms.not(Nulls.isNull(call.argument(0))));
+                                Value.of(Terms.not(Nulls.test(call.argument(0))));
                         case "Objects.requireNonNull/1" -> call.argument(0);
                         case "Objects.requireNonNullElse/2" ->
                                 Choices.merge(
-                                        Nulls.isNull(call.argument(0)),
+                                        Nulls.test(call.argument(0)),
                                         call.argument(1),
                                         Nulls.withoutNull(call.argument(0)));
-                        case "Collections.min/1", "Collections.max/1" ->
+                        case "Collections.min/1",
+                                "Collections.max/1",
+                                "Collections.min/2",
+                                "Collections.max/2" ->
                                 Extremes.ofCollection(call);
                         case "Function.identity/0", "UnaryOperator.identity/0" ->
                                 new Lambda(List::getFirst);
@@ -114,18 +121,21 @@ public final class Library {
             case SymbolicMap map -> MapMethods.call(map, call);
             case Composite entry when entry.type() == Map.Entry.class ->
                     MapMethods.callOnEntry(entry, call);
-            case Opaque(Extremes.OptionalNumber optionalNumber) -> optionalNumber.call(call);
+            case Internal(Extremes.OptionalNumber optionalNumber) -> optionalNumber.call(call);
+            case Internal(Ordering ordering) -> ordering.call(call);
+            case Lambda _ when call.owner().equals("Comparator") ->
+                    Ordering.of(receiver).call(call);
             case OptionalValue optional -> OptionalMethods.call(optional, call);
             case Scalar scalar
                     when scalar.type() == String.class && call.name().equals("formatted") ->
                     format(scalar, call);
             case Scalar scalar -> NumberMethods.call(scalar, call);
-            case Opaque(Layout layout) ->
-                    new Opaque(
+            case Internal(Layout layout) ->
+                    new Internal(
                             Rejections.recover(
                                     () -> SetupMethods.call(layout, call), () -> layout));
-            case Opaque(SymbolicFaults faults) -> new Opaque(FaultsMethods.call(faults, call));
-            case Opaque(Layout.HostContext context) -> SetupMethods.callLocal(context, call);
+            case Internal(SymbolicFaults faults) -> new Internal(FaultsMethods.call(faults, call));
+            case Internal(Layout.HostContext context) -> SetupMethods.callLocal(context, call);
             case Composite composite -> ModellingMethods.call(composite, call);
             case Lambda _ when call.qualifiedSignature().equals("Predicate.negate/0") ->
                     negate(receiver);

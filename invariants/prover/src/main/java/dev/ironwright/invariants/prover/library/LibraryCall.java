@@ -11,9 +11,9 @@ import java.util.List;
 ///
 /// @param owner the simple name of the JDK or API type that declares the method
 /// @param arguments the arguments, with those of a variable-arity parameter listed individually
-public record LibraryCall(String owner, String name, List<Value> arguments) {
+public record LibraryCall(String owner, String name, List<Value> arguments, Ordering naturalOrder) {
 
-    /// An array, which can only be iterated or passed to a variable-arity parameter.
+    /// An array, which can only be read, or passed to a variable-arity parameter.
     public record Array(SymbolicCollection elements) {}
 
     /// Returns the name and the number of arguments, such as `contains/1`.
@@ -69,7 +69,7 @@ public record LibraryCall(String owner, String name, List<Value> arguments) {
 
     /// Returns true for an [Array].
     public static boolean isArray(Value value) {
-        return value instanceof Value.Opaque(Array _);
+        return value instanceof Value.Internal(Array _);
     }
 
     UnsupportedConstructException unsupported() {
@@ -79,6 +79,7 @@ public record LibraryCall(String owner, String name, List<Value> arguments) {
                 isSum
                         ? "To count elements, use size() or filter(...).count(). Keep any other"
                                 + " total in a field that the actions update."
-                        : null);
+                        : "If the proof does not depend on the result, move the call to an @Opaque"
+                                + " method.");
     }
 }

@@ -1,13 +1,16 @@
 package dev.ironwright.invariants.prover.library;
 
+import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.OpaqueTypes;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Composite;
 import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.protocols.HostId;
 
 import java.util.List;
 import java.util.Map;
@@ -27,18 +30,17 @@ final class MapMethods {
     }
 
     static Value callStatic(LibraryCall call) {
-        if (call.name().equals("of")) {
+        if (call.name().equals("of") && call.owner().equals("Map")) {
             return mapOfPairs(call.arguments());
         }
         return switch (call.qualifiedSignature()) {
             case "Map.copyOf/1" -> copyOf(call.arguments());
+            case "TreePMap.from/1" -> requireOrderedKeys(firstMap(call));
+            case "TreePMap.empty/0" -> SymbolicMap.EMPTY;
             case "Map.entry/2" -> new Composite(Map.Entry.class, call.arguments());
             case "Values.put/3" -> firstMap(call).put(call.argument(1), call.argument(2));
             case "Values.remove/2" -> firstMap(call).remove(call.argument(1));
-            case "Values.restrict/2" ->
-                    new SymbolicMap(
-                            firstMap(call).keys().filter(call.predicate(1)).evaluated(),
-                            firstMap(call).lookup());
+            case "Values.restrict/2" -> firstMap(call).restrict(call.predicate(1));
             case "Values.mapOf/2" -> {
                 call.collection(0).map(call.argument(1)::call).evaluated();
                 yield new SymbolicMap(call.collection(0).toSet(), call.argument(1)::call);
@@ -75,8 +77,45 @@ final class MapMethods {
             case "entrySet/0" -> map.entries();
             case "size/0" -> Value.of(map.keys().size());
             case "isEmpty/0" -> Value.of(map.keys().isEmpty());
+            default -> callOnPersistentMap(map, call);
+        };
+    }
+
+    /// Returns true for the one sorted map that is translated, which is immutable.
+    static boolean isPersistentMap(Class<?> type) {
+        return type.getName().equals("org.pcollections.TreePMap");
+    }
+
+    private static Value callOnPersistentMap(SymbolicMap map, LibraryCall call) {
+        return switch (call.qualifiedSignature()) {
+            case "TreePMap.plus/2" ->
+                    requireOrderedKeys(map.put(call.argument(0), call.argument(1)));
+            case "TreePMap.minus/1" -> map.remove(call.argument(0));
+            case "TreePMap.minusAll/1" ->
+                    map.restrict(key -> Terms.not(call.collection(0).contains(key)));
+            case "TreePMap.tailMap/1" ->
+                    map.restrict(key -> Terms.atMost(call.integer(0), key.term()));
+            case "TreePMap.headMap/1" ->
+                    map.restrict(key -> Terms.less(key.term(), call.integer(0)));
             default -> throw unsupported(call);
         };
+    }
+
+    /// Returns true for a value whose natural order is total, and consistent with `equals`.
+    static boolean isNaturallyOrdered(Value value) {
+        return value instanceof Value.Scalar scalar
+                ? !OpaqueTypes.isOpaque(scalar.type())
+                : value instanceof Composite composite && composite.type() == HostId.class;
+    }
+
+    private static SymbolicMap requireOrderedKeys(SymbolicMap map) {
+        if (!Failures.ignored(
+                        () -> map.keys().allMatch(key -> Terms.truth(isNaturallyOrdered(key))))
+                .isTrue()) {
+            throw new UnsupportedConstructException(
+                    "a sorted map whose keys have a custom order", "Use put from Values.");
+        }
+        return map;
     }
 
     static Value callOnEntry(Composite entry, LibraryCall call) {

@@ -4,8 +4,11 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.OpaqueTypes;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.SymbolicMap;
+import dev.ironwright.invariants.prover.value.UnknownCalls;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Composite;
@@ -24,48 +27,59 @@ public final class ModellingMethods {
 
     private ModellingMethods() {}
 
-    /// Returns the move to a state that sends and writes nothing.
-    public static Value moveTo(Value nextState) {
-        return Value.composite(
-                Outcome.Move.class, nextState, SymbolicCollection.EMPTY, OptionalValue.EMPTY);
-    }
-
     /// Evaluates `value instanceof type`.
     public static Term isInstance(Value value, Class<?> type) {
         return Choices.mapAlternatives(
                         value,
                         alternative ->
                                 switch (alternative) {
-                                    case Composite(var valueClass, var _)
-                                            when valueClass != Outcome.Move.class ->
+                                    case Composite(var valueClass, var _) ->
                                             Value.constant(type.isAssignableFrom(valueClass));
+                                    case Marker.SKIP ->
+                                            Value.constant(
+                                                    type.isAssignableFrom(Outcome.Skip.class));
+                                    case Marker.STAY ->
+                                            Value.constant(
+                                                    type.isAssignableFrom(Outcome.Stay.class));
+                                    case Value.Scalar scalar
+                                            when scalar.type().isInterface()
+                                                    && !type.isAssignableFrom(scalar.type()) ->
+                                            Value.of(isOpaqueInstance(scalar, type));
+                                    case SymbolicMap _ when MapMethods.isPersistentMap(type) ->
+                                            Value.of(
+                                                    UnknownCalls.termOf(
+                                                            "isPersistent",
+                                                            boolean.class,
+                                                            alternative,
+                                                            type::isInstance));
                                     case Value.Scalar scalar ->
                                             Value.constant(type.isAssignableFrom(scalar.type()));
                                     default ->
                                             throw new UnsupportedConstructException(
-                                                    "a type test of an outcome, an optional or a"
-                                                            + " collection");
+                                                    "a type test of an optional or a collection");
                                 })
                 .condition();
     }
 
+    private static Term isOpaqueInstance(Value value, Class<?> type) {
+        return type.isInterface() || OpaqueTypes.isOpaque(type)
+                ? UnknownCalls.termOf(
+                        "is." + type.getName(), boolean.class, value, type::isInstance)
+                : Terms.FALSE;
+    }
+
     static Value callStatic(LibraryCall call) {
         return switch (call.qualifiedSignature()) {
-            case "Outcome.to/1" -> moveTo(call.argument(0));
-            case "Outcome.oneOf/1" -> oneOf(call.collection(0));
+            case "Outcome.to/1" -> Outcomes.moveTo(call.argument(0));
+            case "Outcome.oneOf/1" -> Outcomes.oneOf(call.collection(0));
             case "HostId.of/2" ->
                     Role.hostId(call.argument(0).payloadAs(Class.class), call.integer(1));
             case "HostId.all/2" ->
-                    SymbolicCollection.range(Terms.ZERO, call.integer(1))
-                            .map(index ->
-                                    Role.hostId(
-                                            call.argument(0).payloadAs(Class.class), index.term()));
+                    Role.hostIds(
+                            call.argument(0).payloadAs(Class.class),
+                            SymbolicCollection.range(Terms.ZERO, call.integer(1)));
             default -> throw call.unsupported();
         };
-    }
-
-    private static Value oneOf(SymbolicCollection moves) {
-        return new Value.AnyOf(moves.evaluated().flatMap(Choices::alternativesOf));
     }
 
     static Value call(Composite receiver, LibraryCall call) {
@@ -75,18 +89,18 @@ public final class ModellingMethods {
             return callOnCollection(receiver.elements(), call);
         }
         return switch (call.qualifiedSignature()) {
-            case "Action.to/1" -> moveTo(call.argument(0));
+            case "Action.to/1" -> Outcomes.moveTo(call.argument(0));
             case "Action.skip/1" -> Marker.SKIP;
             case "Action.stay/0" -> Marker.STAY;
-            case "Action.oneOf/1" -> oneOf(call.collection(0));
-            case "Action.oneOf/2" -> oneOf(SymbolicCollection.of(call.arguments()));
+            case "Action.oneOf/1" -> Outcomes.oneOf(call.collection(0));
+            case "Action.oneOf/2" -> Outcomes.oneOf(SymbolicCollection.of(call.arguments()));
             case "Move.send/2" ->
-                    alsoSending(
+                    Outcomes.alsoSending(
                             receiver,
                             SymbolicCollection.of(
                                     new Composite(Outcome.Send.class, call.arguments())));
             case "Move.broadcast/2" ->
-                    alsoSending(
+                    Outcomes.alsoSending(
                             receiver,
                             call.collection(0)
                                     .map(destination ->
@@ -94,7 +108,7 @@ public final class ModellingMethods {
                                                     Outcome.Send.class,
                                                     destination,
                                                     call.argument(1))));
-            case "Move.sendAll/1" -> alsoSending(receiver, call.collection(0));
+            case "Move.sendAll/1" -> Outcomes.alsoSending(receiver, call.collection(0));
             case "Move.write/1" ->
                     Value.composite(
                             Outcome.Move.class,
@@ -123,14 +137,6 @@ public final class ModellingMethods {
                     Value.of(NumberMethods.compareHostIds(receiver, call.argument(0)));
             default -> throw call.unsupported();
         };
-    }
-
-    private static Value alsoSending(Composite move, SymbolicCollection sends) {
-        return Value.composite(
-                Outcome.Move.class,
-                move.field(0),
-                move.field(1).elements().concat(sends),
-                move.field(2));
     }
 
     private static Value callOnCollection(SymbolicCollection elements, LibraryCall call) {

@@ -1,10 +1,13 @@
 package dev.ironwright.invariants.prover.library;
 
+import dev.ironwright.invariants.prover.logic.ModuloAxioms;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.invariants.prover.value.UnknownCalls;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 
@@ -14,7 +17,7 @@ import java.util.function.ToLongFunction;
 
 /// Integer arithmetic, and the methods of numbers, enums and strings.
 public final class NumberMethods {
-    private static final String FLOOR_MOD = "floorMod!";
+    private static final String FLOOR_MOD = ModuloAxioms.FUNCTION;
     private static final String REMAINDER = "remainder!";
     private static final String STRING_COMPARISON = "compareStrings!";
 
@@ -89,6 +92,13 @@ public final class NumberMethods {
                             compare(
                                     Terms.indicator(term),
                                     Terms.indicator(call.argument(0).condition()));
+                    case "String.length/0" ->
+                            UnknownCalls.termOf(
+                                    "String.length",
+                                    int.class,
+                                    receiver,
+                                    it -> ((String) it).length());
+                    case "String.isEmpty/0" -> Equality.of(receiver, Value.constant(""));
                     case "String.compareTo/1" ->
                             compareStrings(term, call.argument(0).term(), Terms.ZERO);
                     default -> throw call.unsupported();

@@ -20,7 +20,7 @@ final class OptionalMethods {
             case "of/1" -> new OptionalValue(Terms.TRUE, call.argument(0));
             case "ofNullable/1" ->
                     new OptionalValue(
-                            Terms.not(Nulls.isNull(call.argument(0))),
+                            Terms.not(Nulls.test(call.argument(0))),
                             Nulls.withoutNull(call.argument(0)));
             case "empty/0" -> OptionalValue.EMPTY;
             default -> throw call.unsupported();
@@ -37,11 +37,17 @@ final class OptionalMethods {
         return switch (call.signature()) {
             case "isPresent/0" -> Value.of(isPresent);
             case "isEmpty/0" -> Value.of(Terms.not(isPresent));
-            case "get/0", "orElseThrow/0" -> {
+            case "get/0", "getAsInt/0", "getAsLong/0", "orElseThrow/0", "orElseThrow/1" -> {
                 Failures.failIf(Terms.not(isPresent));
                 yield content;
             }
             case "orElse/1" -> Choices.merge(isPresent, content, call.argument(0));
+            case "orElseGet/1" -> Choices.branch(isPresent, () -> content, call.argument(0)::call);
+            case "or/1" ->
+                    Choices.branch(
+                            isPresent,
+                            () -> new OptionalValue(Terms.TRUE, content),
+                            call.argument(0)::call);
             case "map/1" -> new OptionalValue(isPresent, functionResult.get());
             case "flatMap/1" ->
                     Choices.branch(

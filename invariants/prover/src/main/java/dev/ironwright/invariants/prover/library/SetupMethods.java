@@ -4,6 +4,7 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
+import dev.ironwright.invariants.prover.value.OpaqueTypes;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicFaults;
@@ -67,11 +68,18 @@ final class SetupMethods {
                             layout.faults()
                                     .mergeWith(call.argument(0).payloadAs(SymbolicFaults.class)));
             case "withoutFaults/0" -> layout.withFaults(SymbolicFaults.NONE);
-            case "ghost/1" -> layout.withGhost(Optional.of(call.argument(0)));
+            case "ghost/1" ->
+                    layout.withGhost(
+                            Optional.of(call.argument(0)).filter(ghost -> !isOpaque(ghost)));
             case "withoutGhost/0" -> layout.withGhost(Optional.empty());
             case "where/2", "where/3" -> layout.withRestrictedInitialStates();
             default -> throw new UnsupportedConstructException("the setting Setup." + call.name());
         };
+    }
+
+    /// Opaque ghost variables are left out, because no step depends on them.
+    private static boolean isOpaque(Value ghost) {
+        return ghost instanceof Value.Scalar scalar && OpaqueTypes.isOpaque(scalar.type());
     }
 
     private static Network networkOf(Term ordinal) {

@@ -2,9 +2,12 @@ package dev.ironwright.invariants.prover.logic;
 
 import dev.ironwright.invariants.prover.logic.Aggregates.Family;
 import dev.ironwright.invariants.prover.logic.Aggregates.Member;
+import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /// Generates facts that are true of all finite sets, for the sets that a query counts.
 ///
@@ -21,7 +24,11 @@ public final class AggregateAxioms {
     public enum Selection {
         ALL,
         INTERSECTIONS,
-        INCLUSIONS
+        INCLUSIONS,
+        /// A subset that is as large as its superset equals it.
+        STRICT_INCLUSIONS,
+        /// The sizes of ranges and of intersections, as Byzantine quorums need them.
+        SPANS
     }
 
     private final Aggregates aggregates;
@@ -120,7 +127,11 @@ public final class AggregateAxioms {
                                     strictInclusion(set, universe),
                                     strictInclusion(universe, set))));
         }
-        addPairAxioms(family, set, matchingUniverses);
+        if (selection == Selection.SPANS) {
+            addSpanAxioms(family, set, matchingUniverses);
+        } else {
+            addPairAxioms(family, set, matchingUniverses);
+        }
     }
 
     private void addPairAxioms(Family family, Member set, List<Member> matchingUniverses) {
@@ -133,6 +144,10 @@ public final class AggregateAxioms {
             }
             var secondSet = aggregates.arbitraryMember(secondFamily);
             var pair = List.of(set, secondSet);
+            if (selection == Selection.STRICT_INCLUSIONS) {
+                add(pair, strictInclusion(set, secondSet));
+                continue;
+            }
             if (selection != Selection.INTERSECTIONS) {
                 add(
                         pair,
@@ -146,6 +161,89 @@ public final class AggregateAxioms {
                         universe -> add(pair, quorumIntersection(set, secondSet, universe)));
             }
         }
+    }
+
+    private void addSpanAxioms(Family family, Member set, List<Member> matchingUniverses) {
+        if (matchingUniverses.isEmpty() && !Aggregates.hasIntegers(family)) {
+            return;
+        }
+        add(
+                List.of(set),
+                Terms.and(
+                        Terms.atMost(Terms.ZERO, set.aggregate()),
+                        spans(set, _ -> Terms.TRUE, set.aggregate()),
+                        hasRun(set)));
+        var peers =
+                Values.filter(
+                        families,
+                        it ->
+                                it.operator() == Operator.SIZE
+                                        && it.elementKind().equals(family.elementKind()));
+        for (var universe : matchingUniverses) {
+            for (var secondFamily : peers.subList(peers.indexOf(family), peers.size())) {
+                var second = aggregates.arbitraryMember(secondFamily);
+                var overlap =
+                        Terms.minus(
+                                Terms.plus(set.aggregate(), second.aggregate()),
+                                universe.aggregate());
+                var areSubsets = Terms.and(set.isSubsetOf(universe), second.isSubsetOf(universe));
+                add(
+                        List.of(set, second),
+                        Terms.implies(areSubsets, spans(set, second::contains, overlap)));
+
+                // A smaller set, such as that of the faulty hosts, cannot cover the intersection.
+                for (var thirdFamily :
+                        Values.filter(
+                                peers, it -> !it.equals(family) && !it.equals(secondFamily))) {
+                    var third = aggregates.arbitraryMember(thirdFamily);
+                    var isUncovered =
+                            set.anyMatch(it ->
+                                    Terms.and(second.contains(it), Terms.not(third.contains(it))));
+                    add(
+                            List.of(set, second, third),
+                            Terms.implies(
+                                    Terms.and(areSubsets, Terms.less(third.aggregate(), overlap)),
+                                    isUncovered));
+                }
+            }
+        }
+    }
+
+    /// If at least `count` numbers or hosts satisfy a condition, two are at least `count - 1` apart.
+    private static Term spans(Member set, Function<List<Term>, Term> condition, Term count) {
+        return Terms.implies(
+                Terms.less(Terms.ZERO, count),
+                set.anyMatch(low ->
+                        set.anyMatch(high ->
+                                Terms.and(
+                                        condition.apply(low),
+                                        condition.apply(high),
+                                        Terms.atMost(count, lengthOf(low, high))))));
+    }
+
+    /// A set that is not empty has a run of consecutive elements, which is not longer than the set.
+    private static Term hasRun(Member set) {
+        BiFunction<List<Term>, Integer, Term> lacksNeighbour =
+                (tuple, step) ->
+                        Terms.not(
+                                set.contains(
+                                        Values.replace(
+                                                tuple,
+                                                tuple.size() - 1,
+                                                Terms.plus(tuple.getLast(), Term.number(step)))));
+        return Terms.implies(
+                set.anyMatch(_ -> Terms.TRUE),
+                set.anyMatch(low ->
+                        set.anyMatch(high ->
+                                Terms.and(
+                                        lacksNeighbour.apply(low, -1),
+                                        lacksNeighbour.apply(high, 1),
+                                        Terms.atMost(low.getLast(), high.getLast()),
+                                        Terms.atMost(lengthOf(low, high), set.aggregate())))));
+    }
+
+    private static Term lengthOf(List<Term> low, List<Term> high) {
+        return Terms.plus(Terms.minus(high.getLast(), low.getLast()), Terms.ONE);
     }
 
     /// A subset is not larger than its superset, and equals it if it is as large.
@@ -177,15 +275,6 @@ public final class AggregateAxioms {
         var variables =
                 parameterizedSets.stream().flatMap(set -> set.arguments().stream()).toList();
         var triggers = parameterizedSets.stream().map(Member::aggregate).toList();
-        axioms.add(
-                variables.isEmpty()
-                        ? fact
-                        : Term.apply(
-                                Operator.FORALL,
-                                true,
-                                List.of(
-                                        Term.apply(Operator.VARIABLES, false, variables),
-                                        Term.apply(Operator.PATTERN, false, triggers),
-                                        fact)));
+        axioms.add(Terms.axiom(variables, triggers, fact));
     }
 }

@@ -165,6 +165,10 @@ public final class Aggregates {
         return tupleSorts + (roles.size() == 1 ? roles.toString() : "");
     }
 
+    static boolean hasIntegers(Family family) {
+        return family.elementKind.equals(elementKindOf(Terms.yieldTuple(List.of(Terms.ZERO))));
+    }
+
     private static void collectYields(Term body, Consumer<List<Term>> tupleConsumer) {
         if (body.is(Operator.YIELD)) {
             tupleConsumer.accept(body.arguments());

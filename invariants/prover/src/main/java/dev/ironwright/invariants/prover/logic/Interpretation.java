@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /// Evaluates terms for given values of the uninterpreted functions, without a solver. Booleans
@@ -39,8 +40,8 @@ public final class Interpretation {
         this(aggregates, computedFunctions, (_, _) -> 0);
     }
 
-    /// @param defaults gives the values that are not in a table
-    Interpretation(
+    /// Creates an interpretation in which `defaults` gives the values that are not in a table.
+    public Interpretation(
             Aggregates aggregates,
             Map<String, ToLongFunction<List<Long>>> computedFunctions,
             Functions defaults) {
@@ -64,6 +65,22 @@ public final class Interpretation {
         var tuples = new HashSet<List<Long>>();
         collectTuples(body, tuples);
         return tuples;
+    }
+
+    /// Runs a task in which the variables have values, so that terms may contain them.
+    public <T> T with(List<Term> variables, List<Long> values, Supplier<T> task) {
+        var outerValues = new HashMap<Long, Long>();
+        for (int i = 0; i < variables.size(); i++) {
+            var outerValue = valuesByVariableId.put(variables.get(i).value(), values.get(i));
+            if (outerValue != null) {
+                outerValues.putIfAbsent(variables.get(i).value(), outerValue);
+            }
+        }
+        try {
+            return task.get();
+        } finally {
+            valuesByVariableId.putAll(outerValues);
+        }
     }
 
     /// Evaluates a closed term.
@@ -192,8 +209,16 @@ public final class Interpretation {
             return false;
         }
         var relation = guard.is(Operator.LESS) ? guard.argument(1) : guard;
+        if (relation.argument(0).is(Operator.FUNCTION)
+                && !relation.argument(0).anySubterm(variables::contains)) {
+            evaluate(relation.argument(0)); // It may be a call, whose evaluation fills the table.
+        }
+        var rows = tableOf(relation.name()).keySet();
+        if (rows.isEmpty()) {
+            return false;
+        }
         var columns = variables.stream().mapToInt(relation.arguments()::indexOf).toArray();
-        for (var row : tableOf(relation.name()).keySet()) {
+        for (var row : new ArrayList<>(rows)) {
             for (int i = 0; i < columns.length; i++) {
                 valuesByVariableId.put(variables.get(i).value(), row.get(columns[i]));
             }

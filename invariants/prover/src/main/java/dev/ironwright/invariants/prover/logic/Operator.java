@@ -29,7 +29,7 @@ public enum Operator {
     /// `(exists variables guard body)`. The guard is a range or a stored relation, and lists the
     /// values of the variables.
     EXISTS("exists"),
-    /// `(forall variables pattern body)`, which occurs only in [AggregateAxioms].
+    /// `(forall variables pattern body)`, which occurs only in axioms.
     FORALL("forall"),
     /// The terms that trigger the instantiation of an axiom.
     PATTERN("pattern"),

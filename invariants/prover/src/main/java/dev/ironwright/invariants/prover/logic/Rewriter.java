@@ -31,7 +31,7 @@ public final class Rewriter {
     }
 
     /// Transforms each rebuilt application, innermost first.
-    static Term transform(Term term, UnaryOperator<Term> transformation) {
+    public static Term transform(Term term, UnaryOperator<Term> transformation) {
         return rewrite(term, _ -> null, transformation);
     }
 

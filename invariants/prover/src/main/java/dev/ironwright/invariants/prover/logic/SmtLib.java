@@ -17,8 +17,27 @@ public final class SmtLib {
         /// The solver chooses its triggers, and may use ranges as triggers, as it would a sort.
         RANGES,
         /// The guard of each quantifier is its trigger.
-        GUARDS
+        GUARDS,
+        /// Like `GUARDS`, but a range of data is also instantiated with each variable of the goal.
+        WITNESSES
     }
+
+    /// The assertions of a query.
+    ///
+    /// @param goal the formula whose variables are the witnesses
+    /// @param roleSizes the lengths of the ranges of hosts
+    public record Query(List<Term> formulas, Term goal, List<Term> roleSizes, Triggers triggers) {}
+
+    /// The prefix of the constants that name the variables of a goal.
+    public static final String WITNESS_PREFIX = "witness!";
+
+    private static final Query PLAIN =
+            new Query(List.of(), Terms.TRUE, List.of(), Triggers.AUTOMATIC);
+    private static final String MARK_FUNCTION =
+            """
+            (declare-fun mark (Int) Bool)
+            (assert (forall ((x Int)) (! (mark x) :pattern ((mark x)))))\
+            """;
 
     private static final String RANGE_MACRO =
             "(define-fun below ((x Int) (n Int)) Bool (and (<= 0 x) (< x n)))";
@@ -42,22 +61,26 @@ public final class SmtLib {
     private static final Pattern ILLEGAL_SYMBOL_CHARACTER = Pattern.compile("[^A-Za-z0-9_.$!]");
 
     private final StringBuilder text = new StringBuilder();
-    private final boolean usesGuardsAsTriggers;
+    private final Query query;
+    private final boolean isGoal;
+    private int negationDepth;
 
-    private SmtLib(boolean usesGuardsAsTriggers) {
-        this.usesGuardsAsTriggers = usesGuardsAsTriggers;
+    private SmtLib(Query query, boolean isGoal) {
+        this.query = query;
+        this.isGoal = isGoal;
     }
 
     /// Returns the declarations and assertions for formulas that contain no aggregates.
     public static String script(List<Term> formulas, Triggers triggers) {
-        return script(formulas, List.of(), triggers);
+        return script(new Query(formulas, Terms.TRUE, List.of(), triggers), List.of());
     }
 
     /// Returns a script whose first assertions have these distinct names.
-    public static String script(List<Term> formulas, List<String> names, Triggers triggers) {
+    public static String script(Query query, List<String> names) {
+        var formulas = query.formulas;
         var commands = new LinkedHashSet<String>();
         commands.add("(set-logic ALL)");
-        commands.add(triggers == Triggers.AUTOMATIC ? RANGE_MACRO : RANGE_FUNCTION);
+        commands.add(query.triggers == Triggers.AUTOMATIC ? RANGE_MACRO : RANGE_FUNCTION);
         for (var formula : formulas) {
             formula.forEachSubterm(term -> {
                 if (term.is(Operator.FUNCTION)) {
@@ -76,9 +99,17 @@ public final class SmtLib {
                 }
             });
         }
+        if (query.triggers == Triggers.WITNESSES) {
+            commands.add(MARK_FUNCTION);
+            query.goal.forEachSubterm(term -> {
+                if (term.name().startsWith(WITNESS_PREFIX) && !term.isBoolean()) {
+                    commands.add("(assert (mark " + term + "))");
+                }
+            });
+        }
         for (int i = 0; i < formulas.size(); i++) {
             if (!formulas.get(i).isTrue()) {
-                var text = format(formulas.get(i), triggers == Triggers.GUARDS);
+                var text = format(formulas.get(i), query);
                 commands.add(
                         i < names.size()
                                 ? "(assert (! %s :named |%s|))".formatted(text, names.get(i))
@@ -108,8 +139,12 @@ public final class SmtLib {
         return term.isBoolean() ? "Bool" : "Int";
     }
 
-    static String format(Term term, boolean usesGuardsAsTriggers) {
-        var printer = new SmtLib(usesGuardsAsTriggers);
+    static String format(Term term) {
+        return format(term, PLAIN);
+    }
+
+    private static String format(Term term, Query query) {
+        var printer = new SmtLib(query, term.equals(query.goal));
         printer.print(term);
         return printer.text.toString();
     }
@@ -149,9 +184,15 @@ public final class SmtLib {
                 printQuantifier(
                         term,
                         Term.apply(Operator.AND, true, term.arguments().subList(1, 3)),
-                        usesGuardsAsTriggers && isLegalTrigger(trigger)
+                        (query.triggers == Triggers.GUARDS || query.triggers == Triggers.WITNESSES)
+                                        && isLegalTrigger(trigger)
                                 ? List.of(trigger)
                                 : List.of());
+            }
+            case NOT -> {
+                negationDepth++;
+                printApplication(term);
+                negationDepth--;
             }
             case FORALL -> printQuantifier(term, term.argument(2), term.argument(1).arguments());
             default -> printApplication(term);
@@ -169,14 +210,49 @@ public final class SmtLib {
         text.append('(').append(symbolOf(quantifier)).append(' ');
         print(quantifier.argument(0));
         text.append(triggers.isEmpty() ? " " : " (! ");
-        print(body);
+        if (query.triggers == Triggers.WITNESSES && isGoal && negationDepth == 0) {
+            text.append("(and ");
+            quantifier.argument(0).arguments().stream()
+                    .filter(it -> !it.isBoolean())
+                    .forEach(it -> text.append("(mark ").append(it).append(") "));
+            print(body);
+            text.append(')');
+        } else {
+            print(body);
+        }
         if (!triggers.isEmpty()) {
-            text.append(
-                    triggers.stream()
-                            .map(Term::toString)
-                            .collect(Collectors.joining(" ", " :pattern (", "))")));
+            text.append(attributesOf(quantifier, triggers)).append(')');
         }
         text.append(')');
+    }
+
+    private String attributesOf(Term quantifier, List<Term> triggers) {
+        var pattern =
+                triggers.stream()
+                        .map(Term::toString)
+                        .collect(Collectors.joining(" ", " :pattern (", ")"));
+        if (query.triggers != Triggers.WITNESSES || quantifier.is(Operator.FORALL)) {
+            return pattern;
+        }
+        // An instance of "for all, there is" creates terms, which can trigger it again.
+        boolean mayLoop = alternates(quantifier.argument(2));
+        var weight = mayLoop ? " :weight 3" : "";
+        var guard = quantifier.argument(1);
+        if (!guard.is(Operator.BELOW) || query.roleSizes.contains(guard.argument(1))) {
+            return weight + pattern;
+        }
+        return weight
+                + " :pattern ((mark "
+                + guard.argument(0)
+                + "))"
+                + (mayLoop && isGoal ? "" : pattern);
+    }
+
+    private static boolean alternates(Term body) {
+        return body.is(Operator.NOT)
+                ? body.argument(0).is(Operator.EXISTS)
+                : !body.is(Operator.EXISTS)
+                        && body.arguments().stream().anyMatch(SmtLib::alternates);
     }
 
     private void printApplication(Term term) {

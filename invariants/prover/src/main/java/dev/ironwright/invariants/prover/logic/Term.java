@@ -1,10 +1,13 @@
 package dev.ironwright.invariants.prover.logic;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
+
 import org.jspecify.annotations.Nullable;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -33,10 +36,12 @@ public final class Term {
         this.number = number;
         this.isBoolean = isBoolean;
         this.arguments = List.copyOf(arguments);
-        hash = Objects.hash(operator.symbol(), name, number, this.arguments);
-        yields =
-                operator == Operator.YIELD
-                        || isBoolean && arguments.stream().anyMatch(Term::yields);
+        hash =
+                31
+                                * (31 * (31 * operator.symbol().hashCode() + name.hashCode())
+                                        + Long.hashCode(number))
+                        + this.arguments.hashCode();
+        yields = operator == Operator.YIELD || isBoolean && Iterables.any(arguments, Term::yields);
         freeVariableIds =
                 operator == Operator.VARIABLE
                         ? Set.of(number)
@@ -44,15 +49,17 @@ public final class Term {
     }
 
     private static Set<Long> freeVariablesOf(Operator operator, List<Term> arguments) {
-        if (arguments.size() == 1) {
-            return arguments.getFirst().freeVariableIds;
+        var ids = Set.<Long>of();
+        for (var argument : arguments) {
+            if (argument.freeVariableIds.containsAll(ids)) {
+                ids = argument.freeVariableIds;
+            } else if (!ids.containsAll(argument.freeVariableIds)) {
+                ids = Sets.union(ids, argument.freeVariableIds).immutableCopy();
+            }
         }
-        var variableIds = new HashSet<Long>();
-        arguments.forEach(argument -> variableIds.addAll(argument.freeVariableIds));
-        if (operator == Operator.EXISTS || operator == Operator.FORALL) {
-            variableIds.removeAll(arguments.getFirst().freeVariableIds);
-        }
-        return variableIds;
+        return operator == Operator.EXISTS || operator == Operator.FORALL
+                ? Sets.difference(ids, arguments.getFirst().freeVariableIds).immutableCopy()
+                : ids;
     }
 
     /// Applies an operator without simplification.
@@ -144,6 +151,11 @@ public final class Term {
         return freeVariableIds.isEmpty();
     }
 
+    /// Returns true if the term has no other free variables.
+    public boolean dependsOnlyOn(List<Term> variables) {
+        return variables.stream().map(Term::value).toList().containsAll(freeVariableIds);
+    }
+
     /// Visits this term and all its subterms, in pre-order.
     public void forEachSubterm(Consumer<Term> visitor) {
         visitor.accept(this);
@@ -153,7 +165,32 @@ public final class Term {
     /// Returns true if this term or one of its subterms satisfies the condition.
     public boolean anySubterm(Predicate<Term> condition) {
         return condition.test(this)
-                || arguments.stream().anyMatch(argument -> argument.anySubterm(condition));
+                || Iterables.any(arguments, argument -> argument.anySubterm(condition));
+    }
+
+    /// Returns true if the terms differ at most in the names of their bound variables.
+    public boolean isRenamingOf(Term other) {
+        return freeVariableIds.equals(other.freeVariableIds)
+                && isRenamingOf(other, new HashMap<>());
+    }
+
+    private boolean isRenamingOf(Term other, Map<Long, Long> renaming) {
+        if (operator != other.operator
+                || isBoolean != other.isBoolean
+                || !name.equals(other.name)
+                || arguments.size() != other.arguments.size()) {
+            return false;
+        }
+        for (int i = 0; i < arguments.size(); i++) {
+            if (operator == Operator.VARIABLES) {
+                renaming.put(argument(i).number, other.argument(i).number);
+            }
+            if (!argument(i).isRenamingOf(other.argument(i), renaming)) {
+                return false;
+            }
+        }
+        return (operator == Operator.VARIABLE ? renaming.getOrDefault(number, number) : number)
+                == other.number;
     }
 
     @Override
@@ -174,6 +211,6 @@ public final class Term {
 
     @Override
     public String toString() {
-        return SmtLib.format(this, false);
+        return SmtLib.format(this);
     }
 }

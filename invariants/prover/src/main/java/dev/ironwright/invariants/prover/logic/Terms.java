@@ -130,9 +130,29 @@ public final class Terms {
         if (smaller.equals(larger)) {
             return FALSE;
         }
+        // The results of `compare` become conditions again.
+        if (larger.isNumber() && selectsNumber(smaller)) {
+            return conditional(
+                    smaller.argument(0),
+                    less(smaller.argument(1), larger),
+                    less(smaller.argument(2), larger));
+        }
+        if (smaller.isNumber() && selectsNumber(larger)) {
+            return conditional(
+                    larger.argument(0),
+                    less(smaller, larger.argument(1)),
+                    less(smaller, larger.argument(2)));
+        }
         return smaller.isNumber() && larger.isNumber()
                 ? truth(smaller.value() < larger.value())
                 : Term.apply(Operator.LESS, true, List.of(smaller, larger));
+    }
+
+    private static boolean selectsNumber(Term term) {
+        return term.is(Operator.CONDITIONAL)
+                && term.arguments().stream()
+                        .skip(1)
+                        .allMatch(it -> it.isNumber() || selectsNumber(it));
     }
 
     public static Term atMost(Term value, Term maximum) {
@@ -227,6 +247,17 @@ public final class Terms {
         return body.isFalse() ? Term.number(-1) : Term.apply(Operator.LEAST, false, List.of(body));
     }
 
+    /// Returns a fact for all values of the variables, which is instantiated where the triggers occur.
+    static Term axiom(List<Term> variables, List<Term> triggers, Term fact) {
+        var binder = Term.apply(Operator.VARIABLES, false, variables);
+        return variables.isEmpty()
+                ? fact
+                : Term.apply(
+                        Operator.FORALL,
+                        true,
+                        List.of(binder, Term.apply(Operator.PATTERN, false, triggers), fact));
+    }
+
     /// Returns a guarded existential formula. Eliminates each variable that an equation
     /// determines, moves independent conjuncts out, and distributes over a disjunction.
     public static Term exists(List<Term> variables, Term guard, Term body) {
@@ -256,8 +287,12 @@ public final class Terms {
                                                 conjunct.freeVariableIds(),
                                                 binder.freeVariableIds())));
         var dependentBody = and(conjunctsByIndependence.getOrDefault(false, List.of()));
+        var independentBody = and(conjunctsByIndependence.getOrDefault(true, List.of()));
+        if (dependentBody.isTrue() && guard.is(Operator.BELOW)) {
+            return and(independentBody, less(ZERO, guard.argument(1)));
+        }
         return and(
-                and(conjunctsByIndependence.getOrDefault(true, List.of())),
+                independentBody,
                 dependentBody.is(Operator.OR)
                         ? or(
                                 dependentBody.arguments().stream()

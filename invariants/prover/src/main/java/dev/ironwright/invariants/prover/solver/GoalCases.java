@@ -58,7 +58,10 @@ final class GoalCases {
         for (var variable : quantifier.argument(0).arguments()) {
             witnessesByVariable.put(
                     variable,
-                    Term.function("witness!" + witnessCount++, variable.isBoolean(), List.of()));
+                    Term.function(
+                            SmtLib.WITNESS_PREFIX + witnessCount++,
+                            variable.isBoolean(),
+                            List.of()));
         }
         return Rewriter.substitute(
                 Terms.and(quantifier.argument(1), quantifier.argument(2)), witnessesByVariable);

@@ -37,7 +37,8 @@ public record ModelFinder(
         return Grounding.of(formulas, vocabulary, QUICK_SCOPE, computedFunctions)
                 .map(it -> SmtLib.script(it.assertions(), SmtLib.Triggers.AUTOMATIC))
                 .filter(script ->
-                        Z3.check(script, QUICK_RESOURCE_LIMIT, 0, shouldStop) == Answer.SAT)
+                        Z3.check(script, new Z3.Options(QUICK_RESOURCE_LIMIT), shouldStop)
+                                == Answer.SAT)
                 .isPresent();
     }
 

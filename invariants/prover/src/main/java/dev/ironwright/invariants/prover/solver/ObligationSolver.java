@@ -3,6 +3,7 @@ package dev.ironwright.invariants.prover.solver;
 import com.google.common.base.Throwables;
 
 import dev.ironwright.invariants.prover.logic.AggregateAxioms;
+import dev.ironwright.invariants.prover.logic.ModuloAxioms;
 import dev.ironwright.invariants.prover.logic.Operator;
 import dev.ironwright.invariants.prover.logic.Rewriter;
 import dev.ironwright.invariants.prover.logic.SmtLib;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 
 /// Shows that premises exclude a goal, by trying tactics and splitting the goal into cases.
 public final class ObligationSolver {
@@ -109,17 +109,20 @@ public final class ObligationSolver {
     /// Removes the existential formulas that a premise denies. This settles the obligations of
     /// actions that do not affect a claim.
     private static Term withoutExcludedViolations(Term goal, List<Term> premises) {
-        var excludedTexts =
+        if (goal.isFalse()) {
+            return goal;
+        }
+        var excluded =
                 Terms.and(premises).conjuncts().stream()
                         .filter(premise -> premise.is(Operator.NOT))
-                        .map(premise -> SmtLib.canonicalText(premise.argument(0)))
-                        .collect(Collectors.toSet());
+                        .map(premise -> premise.argument(0))
+                        .toList();
         return Rewriter.replace(
                 goal,
                 term ->
                         term.is(Operator.EXISTS)
                                         && term.isClosed()
-                                        && excludedTexts.contains(SmtLib.canonicalText(term))
+                                        && excluded.stream().anyMatch(term::isRenamingOf)
                                 ? Terms.FALSE
                                 : null);
     }
@@ -138,13 +141,14 @@ public final class ObligationSolver {
         }
         var cases = remainingSplits == 0 ? List.of(goal) : splitter.split(goal);
         var failure = Answer.UNKNOWN;
-        for (var tactic :
-                effort == Effort.LOW || cases.size() > 1
-                        ? Tactic.CHEAP
-                        : List.of(Tactic.values())) {
+        var tactics = cases.size() > 1 ? Tactic.CHEAP : List.of(Tactic.values());
+        for (var tactic : effort == Effort.LOW ? Tactic.BRIEF : tactics) {
             var result = query(name, premises, goal, tactic);
-            if (result.isProved() || result.answer == Answer.SAT && tactic == Tactic.QUICK) {
+            if (result.isProved()) {
                 return result;
+            }
+            if (result.answer == Answer.SAT && tactic == Tactic.QUICK) {
+                return refuteWithFurtherAxioms(name, premises, goal, effort).orElse(result);
             }
             if (result.answer == Answer.RESOURCE_LIMIT) {
                 failure = result.answer;
@@ -176,27 +180,45 @@ public final class ObligationSolver {
         return new Result(Answer.UNSAT, files);
     }
 
+    /// A model that the first tactic finds is spurious if it violates an axiom that only others have.
+    private Optional<Result> refuteWithFurtherAxioms(
+            String name, List<Premise> premises, Term goal, Effort effort) {
+        var tactics = new ArrayList<Tactic>();
+        if (!ModuloAxioms.of(Values.append(formulasOf(premises), goal)).isEmpty()) {
+            tactics.add(Tactic.GUIDED);
+        }
+        if (effort == Effort.FULL) {
+            tactics.addAll(List.of(Tactic.MARKED_STRICT, Tactic.SPANS));
+        }
+        return tactics.stream()
+                .map(it -> query(name, premises, goal, it))
+                .filter(Result::isProved)
+                .findFirst();
+    }
+
     private boolean hasSmallModel(List<Premise> premises, Term goal) {
         return modelFinder.isPresent()
                 && modelFinder.get().findsQuickly(Values.append(formulasOf(premises), goal));
     }
 
     private Result query(String name, List<Premise> premises, Term goal, Tactic tactic) {
-        var assertions = tactic.assertions(formulasOf(premises), goal, universes);
+        var assertions = tactic.query(formulasOf(premises), goal, universes);
         if (assertions.isEmpty()) {
             return new Result(Answer.UNKNOWN, List.of());
         }
         Translation.checkDeadline();
         // Z3 gets no names, because it would track named assertions, which changes its search.
-        var script = SmtLib.script(assertions.get(), tactic.triggers());
-        var answer = Z3.check(script, tactic.resourceLimit(), seed, shouldStop);
+        var script = SmtLib.script(assertions.get(), List.of());
+
+        var answer = Z3.check(script, tactic.options(seed), shouldStop);
         Translation.checkDeadline();
+
         int number = queryCount.incrementAndGet();
         if (queryFolder.isEmpty()) {
             return new Result(answer, List.of());
         }
         var names = QueryFolder.assertionNames(Values.map(premises, Premise::name));
-        var namedScript = SmtLib.script(assertions.get(), names, tactic.triggers());
+        var namedScript = SmtLib.script(assertions.get(), names);
         var title = name + " " + tactic.name().toLowerCase(Locale.ROOT);
         return new Result(
                 answer, List.of(queryFolder.get().writeQuery(number, title, namedScript, answer)));

@@ -3,10 +3,14 @@ package dev.ironwright.invariants.prover.solver;
 import dev.ironwright.invariants.prover.logic.AggregateAxioms;
 import dev.ironwright.invariants.prover.logic.AggregateAxioms.Selection;
 import dev.ironwright.invariants.prover.logic.Aggregates;
+import dev.ironwright.invariants.prover.logic.ModuloAxioms;
+import dev.ironwright.invariants.prover.logic.SmtLib;
 import dev.ironwright.invariants.prover.logic.SmtLib.Triggers;
 import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,12 +18,24 @@ import java.util.Optional;
 /// one proves everything. The limits are tuned for Z3 4.14.1.
 enum Tactic {
     QUICK(150_000, Triggers.AUTOMATIC, Selection.ALL),
+    // These only match triggers, so they usually fail fast.
+    MARKED_INCLUSIONS(400_000, Triggers.WITNESSES, Selection.INCLUSIONS),
+    MARKED_INTERSECTIONS(400_000, Triggers.WITNESSES, Selection.INTERSECTIONS),
+    MARKED(400_000, Triggers.WITNESSES, Selection.ALL),
+    MARKED_STRICT(400_000, Triggers.WITNESSES, Selection.STRICT_INCLUSIONS),
+
+    GUIDED_INCLUSIONS(400_000, Triggers.GUARDS, Selection.INCLUSIONS),
     GUIDED(400_000, Triggers.GUARDS, Selection.ALL),
+    SPANS(400_000, Triggers.GUARDS, Selection.SPANS),
     INTERSECTIONS(1_500_000, Triggers.GUARDS, Selection.INTERSECTIONS),
     INCLUSIONS(1_500_000, Triggers.GUARDS, Selection.INCLUSIONS),
     UNGUIDED(1_500_000, Triggers.RANGES, Selection.ALL);
 
-    static final List<Tactic> CHEAP = List.of(QUICK, GUIDED);
+    /// The tactics for low effort.
+    static final List<Tactic> BRIEF = List.of(QUICK, GUIDED_INCLUSIONS, GUIDED);
+
+    /// The tactics that precede a split into cases.
+    static final List<Tactic> CHEAP = List.copyOf(EnumSet.range(QUICK, SPANS));
 
     private final int resourceLimit;
     private final Triggers triggers;
@@ -31,17 +47,13 @@ enum Tactic {
         this.axioms = axioms;
     }
 
-    int resourceLimit() {
-        return resourceLimit;
-    }
-
-    Triggers triggers() {
-        return triggers;
+    Z3.Options options(int seed) {
+        return new Z3.Options(resourceLimit, seed, triggers != Triggers.WITNESSES);
     }
 
     /// Returns the premises, the goal and the axioms, in that order, or empty if this tactic omits
     /// axioms that the query does not have.
-    Optional<List<Term>> assertions(
+    Optional<SmtLib.Query> query(
             List<Term> premises, Term goal, List<AggregateAxioms.Universe> universes) {
         var aggregates = new Aggregates();
         var formulas = new ArrayList<Term>();
@@ -51,6 +63,11 @@ enum Tactic {
             return Optional.empty();
         }
         formulas.addAll(AggregateAxioms.of(aggregates, formulas, universes, axioms));
-        return Optional.of(formulas);
+        if (this != QUICK) {
+            formulas.addAll(ModuloAxioms.of(formulas));
+        }
+        var roleSizes = Values.map(universes, AggregateAxioms.Universe::size);
+        return Optional.of(
+                new SmtLib.Query(formulas, formulas.get(premises.size()), roleSizes, triggers));
     }
 }

@@ -29,6 +29,16 @@ import java.util.function.Function;
 final class Z3 {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
+    /// The settings of one query.
+    ///
+    /// @param resourceLimit the limit on Z3's count of its own work
+    /// @param buildsModels whether quantifiers are also instantiated from candidate models
+    record Options(int resourceLimit, int seed, boolean buildsModels) {
+        Options(int resourceLimit) {
+            this(resourceLimit, 0, true);
+        }
+    }
+
     private Z3() {}
 
     /// Loads the native library.
@@ -41,9 +51,8 @@ final class Z3 {
     /// Checks whether the assertions of a script are satisfiable. The answer is reproducible,
     /// unless the call is interrupted.
     ///
-    /// @param resourceLimit the limit on Z3's count of its own work
     /// @param shouldStop is polled on another thread, to interrupt the call
-    static Answer check(String script, int resourceLimit, int seed, BooleanSupplier shouldStop) {
+    static Answer check(String script, Options options, BooleanSupplier shouldStop) {
         BiFunction<Context, Solver, Optional<Answer>> task =
                 (_, solver) ->
                         Optional.of(
@@ -51,11 +60,11 @@ final class Z3 {
                                     case UNSATISFIABLE -> Answer.UNSAT;
                                     case SATISFIABLE -> Answer.SAT;
                                     case UNKNOWN ->
-                                            workOf(solver) >= resourceLimit
+                                            workOf(solver) >= options.resourceLimit
                                                     ? Answer.RESOURCE_LIMIT
                                                     : Answer.UNKNOWN;
                                 });
-        return run(script, resourceLimit, seed, shouldStop, task).orElse(Answer.UNKNOWN);
+        return run(script, options, shouldStop, task).orElse(Answer.UNKNOWN);
     }
 
     private static double workOf(Solver solver) {
@@ -76,8 +85,7 @@ final class Z3 {
             Function<Interpretation.Functions, Optional<T>> reader) {
         return run(
                 script,
-                resourceLimit,
-                0,
+                new Options(resourceLimit),
                 shouldStop,
                 (context, solver) -> {
                     if (solver.check() != Status.SATISFIABLE) {
@@ -128,15 +136,15 @@ final class Z3 {
 
     private static <T> Optional<T> run(
             String script,
-            int resourceLimit,
-            int seed,
+            Options options,
             BooleanSupplier shouldStop,
             BiFunction<Context, Solver, Optional<T>> task) {
         try (var context = new Context()) {
             var solver = context.mkSimpleSolver();
             var parameters = context.mkParams();
-            parameters.add("rlimit", resourceLimit);
-            parameters.add("random_seed", seed);
+            parameters.add("rlimit", options.resourceLimit);
+            parameters.add("random_seed", options.seed);
+            parameters.add("mbqi", options.buildsModels);
             // By default, Z3 replaces the JVM's SIGINT handler during a check.
             parameters.add("ctrl_c", false);
             solver.setParameters(parameters);

@@ -1,10 +1,12 @@
 package dev.ironwright.invariants.prover.source;
 
-import com.sun.source.tree.IdentifierTree;
-
+import dev.ironwright.invariants.prover.library.Extremes;
+import dev.ironwright.invariants.prover.library.Outcomes;
 import dev.ironwright.invariants.prover.logic.Operator;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
@@ -12,14 +14,14 @@ import dev.ironwright.invariants.prover.value.Value;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.type.TypeKind;
 
-/// A variable that a loop updates in one way and never reads: a count, a flag, or a collection
+/// A variable that a loop updates in one way and never reads: a number, a flag, or a move or collection
 /// that grows. Its final value combines the independent contributions of all iterations.
 record Accumulator(Element variable, Updates.Operation operation, Value initialValue) {
 
@@ -35,18 +37,9 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             boolean isNeverRead =
                     sources.usesIn(loop.body(), variable).size()
                             == ownUpdates.stream().mapToInt(Updates.Update::useCount).sum();
-            // The last value of a key is known only if the key identifies the element.
-            boolean hasElementAsKey =
-                    !changedVariables.contains(loop.variable())
-                            && ownUpdates.stream()
-                                    .allMatch(update ->
-                                            update.operand()
-                                                    .filter(IdentifierTree.class::isInstance)
-                                                    .flatMap(sources::findElement)
-                                                    .equals(Optional.of(loop.variable())));
+
             if (isNeverRead
-                    && ownUpdates.stream().allMatch(update -> update.operation() == operation)
-                    && (operation != Updates.Operation.PUT || hasElementAsKey)) {
+                    && ownUpdates.stream().allMatch(update -> update.operation() == operation)) {
                 outerBindings
                         .find(variable)
                         .map(initialValue -> new Accumulator(variable, operation, initialValue))
@@ -59,12 +52,13 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
 
     private boolean isSupported() {
         return switch (operation) {
-            case ADD, SUBTRACT ->
+            case ADD, SUBTRACT, MAX, MIN ->
                     variable.asType().getKind().isPrimitive()
                             && JavaTypes.isInteger(variable.asType());
             case AND, OR -> variable.asType().getKind() == TypeKind.BOOLEAN;
             case INSERT -> initialValue instanceof SymbolicCollection;
-            case PUT -> initialValue instanceof SymbolicMap;
+            case PUT, MERGE -> initialValue instanceof SymbolicMap;
+            case SEND -> true;
             case OTHER -> false;
         };
     }
@@ -74,16 +68,23 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
         return switch (operation) {
             case ADD, SUBTRACT -> JavaTypes.convert(Value.constant(0), variable.asType());
             case AND, OR -> Value.constant(operation == Updates.Operation.AND);
-            case INSERT -> SymbolicCollection.EMPTY;
-            case PUT -> SymbolicMap.EMPTY;
+            case MAX, MIN -> initialValue;
+            case SEND -> Outcomes.moveTo(initialValue.field(0));
+            case INSERT ->
+                    initialValue.elements().isSet()
+                            ? SymbolicCollection.EMPTY.toSet()
+                            : SymbolicCollection.EMPTY;
+            case PUT, MERGE -> SymbolicMap.EMPTY;
             case OTHER -> throw new IllegalStateException("not an accumulator: " + variable);
         };
     }
 
     /// Returns the value after the loop.
     ///
-    /// @param contribution gives the value after an element's iteration from the neutral value
-    Value finalValue(Loop loop, UnaryOperator<Value> contribution) {
+    /// @param iteration gives the value after an iteration, from the value before it and the element
+    Value finalValue(Loop loop, BinaryOperator<Value> iteration) {
+        UnaryOperator<Value> contribution =
+                element -> Failures.ignored(() -> iteration.apply(neutralValue(), element));
         var elements = loop.elements();
         SymbolicCollection.Condition isSet = element -> contribution.apply(element).condition();
         return switch (operation) {
@@ -93,15 +94,51 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             case AND -> Value.of(Terms.and(initialValue.condition(), elements.allMatch(isSet)));
             case OR -> Value.of(Terms.or(initialValue.condition(), elements.anyMatch(isSet)));
             case INSERT -> collect(loop, element -> contribution.apply(element).elements());
-            case PUT -> {
-                Function<Value, SymbolicMap> entryOf =
-                        key -> SymbolicMap.of(contribution.apply(key));
-                var keys = elements.filter(key -> entryOf.apply(key).keys().contains(key)).toSet();
-                yield SymbolicMap.of(initialValue)
-                        .putAll(new SymbolicMap(keys, key -> entryOf.apply(key).valueAt(key)));
+            case MAX, MIN ->
+                    Extremes.of(
+                            elements.map(contribution).plus(initialValue),
+                            operation == Updates.Operation.MAX);
+            case SEND ->
+                    Outcomes.alsoSending(
+                            initialValue,
+                            elements.flatMap(it -> contribution.apply(it).field(1).elements()));
+            case PUT -> putAll(elements, contribution, contribution);
+            case MERGE -> {
+                if (!elements.isSet() && loop.order() == Loop.Order.OF_COLLECTION) {
+                    throw dependentIterations();
+                }
+                UnaryOperator<Value> merged = key -> iteration.apply(initialValue, key);
+                elements.map(merged).evaluated();
+                yield putAll(elements, contribution, merged);
             }
             case OTHER -> throw new IllegalStateException("not an accumulator: " + variable);
         };
+    }
+
+    /// The last value of a key is known only if each iteration uses its element as the key.
+    private Value putAll(
+            SymbolicCollection elements,
+            UnaryOperator<Value> contribution,
+            UnaryOperator<Value> changedMap) {
+        Function<Value, SymbolicCollection> keysOf =
+                element -> SymbolicMap.of(contribution.apply(element)).keys();
+        if (!elements.allMatch(it -> keysOf.apply(it).allMatch(key -> Equality.of(key, it)))
+                .isTrue()) {
+            throw dependentIterations();
+        }
+        var keys = elements.filter(key -> keysOf.apply(key).contains(key)).toSet();
+        return SymbolicMap.of(initialValue)
+                .putAll(
+                        new SymbolicMap(
+                                keys, key -> SymbolicMap.of(changedMap.apply(key)).valueAt(key)));
+    }
+
+    static UnsupportedConstructException dependentIterations() {
+        return new UnsupportedConstructException(
+                "a loop of unknown length whose iterations depend on each other",
+                "Only search, count, send, set a flag, add to a collection or put with the loop"
+                        + " variable as the key, or use a stream, such as with max. "
+                        + OpaqueCode.REMEDY);
     }
 
     private static Term count(
@@ -134,13 +171,13 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
         if (initialElements.isSet()) {
             return initialElements.concat(loop.elements().flatMap(addedElements)).toSet();
         }
-        SymbolicCollection.Condition addsElement =
-                element -> isStep(addedElements.apply(element).size(), Terms.ONE);
+        SymbolicCollection.Condition addsOne =
+                element -> Terms.equal(addedElements.apply(element).size(), Terms.ONE);
         boolean keepsOrder =
-                loop.elements().allMatch(addsElement).isTrue()
-                        && loop.order() != Loop.Order.DESCENDING;
+                loop.elements().allMatch(addsOne).isTrue() && loop.order() != Loop.Order.DESCENDING;
         return initialElements.concat(
-                (keepsOrder ? loop.elements() : loop.elements().filter(addsElement))
-                        .map(element -> addedElements.apply(element).elementAt(Terms.ZERO)));
+                keepsOrder
+                        ? loop.elements().map(it -> addedElements.apply(it).elementAt(Terms.ZERO))
+                        : loop.elements().flatMap(addedElements));
     }
 }

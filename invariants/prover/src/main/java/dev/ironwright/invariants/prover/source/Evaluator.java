@@ -7,8 +7,10 @@ import com.sun.source.tree.Tree;
 
 import dev.ironwright.invariants.prover.library.Library;
 import dev.ironwright.invariants.prover.library.LibraryCall;
+import dev.ironwright.invariants.prover.library.Ordering;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.OpaqueTypes;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnknownValues;
@@ -31,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -51,7 +54,16 @@ public final class Evaluator {
                     "java.util.stream",
                     Protocol.class.getPackageName());
 
+    private static final Set<String> LIBRARY_CLASSES =
+            Set.of(
+                    "org.pcollections.TreePMap",
+                    "com.google.common.collect.ImmutableSet",
+                    "com.google.common.collect.ImmutableList");
+
     private final SourceIndex sources;
+    private final OpaqueCode opaqueCode;
+    private final Ordering naturalOrder =
+            Ordering.natural((a, b) -> call(a, Comparable.class, "compareTo", b).term());
     private final Expressions expressions;
     private final Statements statements;
     private final Map<List<Object>, ExecutableElement> overridesByClassAndMethod = new HashMap<>();
@@ -59,12 +71,17 @@ public final class Evaluator {
 
     public Evaluator(SourceIndex sources) {
         this.sources = sources;
+        opaqueCode = new OpaqueCode(sources);
         expressions = new Expressions(sources, this);
         statements = new Statements(sources, expressions);
     }
 
     public SourceIndex sources() {
         return sources;
+    }
+
+    public OpaqueCode opaqueCode() {
+        return opaqueCode;
     }
 
     Statements statements() {
@@ -114,6 +131,14 @@ public final class Evaluator {
     }
 
     Value construct(ExecutableElement constructor, List<Value> arguments) {
+        return Choices.resolveAll(arguments, it -> constructResolved(constructor, it));
+    }
+
+    private Value constructResolved(ExecutableElement constructor, List<Value> arguments) {
+        if (opaqueCode.hides(constructor)) {
+            return opaqueCode.call(constructor, convertArguments(constructor, arguments));
+        }
+
         var type = sources.classOf(SourceIndex.ownerOf(constructor));
         if (!(sources.declarationOf(constructor) instanceof MethodTree declaration)) {
             return Library.construct(type, convertArguments(constructor, arguments));
@@ -128,7 +153,7 @@ public final class Evaluator {
         }
         // The fields are assigned after a compact constructor, so their use is rejected.
         var unassignedFields =
-                Collections.<Value>nCopies(arguments.size(), new Value.Opaque("unassigned"));
+                Collections.<Value>nCopies(arguments.size(), new Value.Internal("unassigned"));
         return inline(
                 constructor,
                 new Composite(type, unassignedFields),
@@ -158,16 +183,26 @@ public final class Evaluator {
     /// Calls a method, with dynamic dispatch on each alternative of the receiver.
     Value invoke(ExecutableElement method, Value receiver, List<Value> arguments) {
         Translation.checkDeadline();
-        var result =
-                method.getModifiers().contains(Modifier.STATIC)
-                        ? invokeStatic(method, arguments)
-                        : Choices.mapAlternatives(
-                                receiver,
-                                alternative -> invokeVirtual(method, alternative, arguments));
-        return JavaTypes.convert(result, method.getReturnType());
+        return Choices.resolveAll(
+                arguments,
+                it -> JavaTypes.convert(dispatch(method, receiver, it), method.getReturnType()));
+    }
+
+    private Value dispatch(ExecutableElement method, Value receiver, List<Value> arguments) {
+        if (method.getModifiers().contains(Modifier.STATIC)) {
+            return invokeStatic(method, arguments);
+        }
+        UnaryOperator<Value> call =
+                value -> Choices.mapAlternatives(value, it -> invokeVirtual(method, it, arguments));
+        return LocalVariables.testsPresence(method.getSimpleName())
+                ? call.apply(receiver)
+                : Choices.resolve(receiver, call);
     }
 
     private Value invokeStatic(ExecutableElement method, List<Value> arguments) {
+        if (opaqueCode.hides(method)) {
+            return opaqueCode.call(method, convertArguments(method, arguments));
+        }
         if (hasBody(method)) {
             return inline(method, Marker.UNDEFINED, arguments, _ -> Marker.UNDEFINED);
         }
@@ -175,7 +210,7 @@ public final class Evaluator {
         if (owner.getKind() == ElementKind.ENUM
                 && method.getSimpleName().contentEquals("values")
                 && arguments.isEmpty()) {
-            return new Value.Opaque(
+            return new Value.Internal(
                     new LibraryCall.Array(SymbolicCollection.constantsOf(sources.classOf(owner))));
         }
         return Library.callStatic(libraryCall(method, arguments));
@@ -199,10 +234,20 @@ public final class Evaluator {
                             overrideIn(requireNoConstantBodies(scalar.type()), declaredMethod);
                     default -> declaredMethod;
                 };
+        boolean isEquals = name.equals("equals") && arguments.size() == 1;
+        boolean hasOpaqueReceiver =
+                receiver instanceof Value.Scalar scalar && OpaqueTypes.isOpaque(scalar.type());
+        if (!isEquals
+                && (hasOpaqueReceiver
+                        || opaqueCode.hides(method)
+                        || opaqueCode.hides(declaredMethod))) {
+            return opaqueCode.call(
+                    method, Values.prepend(receiver, convertArguments(method, arguments)));
+        }
         if (hasBody(method)) {
             return inline(method, receiver, arguments, _ -> Marker.UNDEFINED);
         }
-        if (name.equals("equals") && arguments.size() == 1) {
+        if (isEquals) {
             return Value.of(Equality.of(receiver, arguments.getFirst()));
         }
         var component = arguments.isEmpty() ? componentOf(receiver, name) : Optional.<Value>empty();
@@ -250,14 +295,23 @@ public final class Evaluator {
     LibraryCall libraryCall(ExecutableElement method, List<Value> arguments) {
         var owner = SourceIndex.ownerOf(method);
         if (!LIBRARY_PACKAGES.contains(
-                sources.elements().getPackageOf(owner).getQualifiedName().toString())) {
+                        sources.elements().getPackageOf(owner).getQualifiedName().toString())
+                && !LIBRARY_CLASSES.contains(owner.toString())) {
             throw new UnsupportedConstructException(
-                    "the method " + owner.getSimpleName() + "." + method.getSimpleName());
+                    "the method " + owner.getSimpleName() + "." + method.getSimpleName(),
+                    OpaqueCode.REMEDY);
+        }
+        var converted = new ArrayList<>(convertArguments(method, arguments));
+        if (method.getSimpleName().contentEquals("thenComparing")
+                && JavaTypes.isComparator(method.getParameters().getFirst().asType())) {
+            // The other overloads take a lambda that returns a key.
+            converted.set(0, new Value.Internal(Ordering.of(converted.getFirst())));
         }
         return new LibraryCall(
                 owner.getSimpleName().toString(),
                 method.getSimpleName().toString(),
-                convertArguments(method, arguments));
+                converted,
+                naturalOrder);
     }
 
     /// Applies the parameter types. An array is accepted only as the variable-arity argument.
@@ -342,7 +396,7 @@ public final class Evaluator {
     /// Evaluates the body of a method or a lambda.
     Value evaluateBody(Tree body, Bindings bindings, Function<Bindings, Value> resultAtEnd) {
         if (callDepth >= MAX_CALL_DEPTH) {
-            throw new UnsupportedConstructException("recursion");
+            throw new UnsupportedConstructException("recursion", OpaqueCode.REMEDY);
         }
         callDepth++;
         try {

@@ -25,18 +25,16 @@ import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Nulls;
 import dev.ironwright.invariants.prover.value.Rejections;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Lambda;
 import dev.ironwright.invariants.prover.value.Value.Marker;
-import dev.ironwright.protocols.Copyable;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -48,17 +46,10 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
 
 /// Evaluates expressions, which have no side effects in the supported subset.
 final class Expressions {
-    /// The static methods whose arguments may be null.
-    private static final Set<String> NULL_TESTS =
-            Set.of(
-                    "java.util.Objects.equals",
-                    "java.util.Objects.isNull",
-                    "java.util.Objects.nonNull",
-                    "java.util.Optional.ofNullable");
-
     private final SourceIndex sources;
     private final Evaluator evaluator;
     private final Operators operators;
@@ -123,35 +114,45 @@ final class Expressions {
             case IdentifierTree name ->
                     readVariable(sources.elementOf(name), bindings, bindings::receiver);
             case MemberSelectTree select when select.getIdentifier().contentEquals("class") ->
-                    new Value.Opaque(sources.classOf(sources.elementOf(select.getExpression())));
+                    new Value.Internal(sources.classOf(sources.elementOf(select.getExpression())));
             case MemberSelectTree select -> readField(select, bindings);
             case TypeCastTree cast -> evaluateCast(cast, bindings);
             case UnaryTree unary ->
-                    operators.applyUnary(unary, evaluate(unary.getExpression(), bindings));
+                    Choices.resolve(
+                            evaluate(unary.getExpression(), bindings),
+                            it -> operators.applyUnary(unary, it));
             case BinaryTree binary ->
                     operators.applyBinary(
                             binary,
                             evaluateOperand(binary, binary.getLeftOperand(), bindings),
                             () -> evaluateOperand(binary, binary.getRightOperand(), bindings));
-            case ConditionalExpressionTree choice -> {
-                var match = patterns().test(choice.getCondition(), bindings);
-                yield Choices.branch(
-                        match.condition(),
-                        () -> evaluate(choice.getTrueExpression(), match.bindings()),
-                        () -> evaluate(choice.getFalseExpression(), match.bindings()));
-            }
+            case ConditionalExpressionTree choice ->
+                    patterns()
+                            .branch(
+                                    choice.getCondition(),
+                                    bindings,
+                                    it -> evaluate(choice.getTrueExpression(), it),
+                                    it -> evaluate(choice.getFalseExpression(), it));
             case SwitchExpressionTree choice ->
                     new Switches(sources, this, evaluator.statements()).evaluate(choice, bindings);
             case NewClassTree creation -> evaluateNew(creation, bindings);
-            case NewArrayTree _, ArrayAccessTree _ ->
+            case ArrayAccessTree access ->
+                    elementsOf(access.getExpression(), bindings)
+                            .get(evaluate(access.getIndex(), bindings).term());
+            case NewArrayTree _ ->
                     throw new UnsupportedConstructException("an array", "Use a List.");
             case LambdaExpressionTree lambda -> evaluateLambda(lambda, bindings);
             case MemberReferenceTree reference -> evaluateReference(reference, bindings);
-            case MethodInvocationTree call -> evaluateCall(call, bindings);
+            case MethodInvocationTree call ->
+                    new Calls(sources, evaluator, this).evaluate(call, bindings);
             default ->
                     throw new UnsupportedConstructException(
                             "an expression of the kind \"" + kindName(expression) + "\"");
         };
+    }
+
+    private SymbolicCollection elementsOf(ExpressionTree array, Bindings bindings) {
+        return evaluate(array, bindings).payloadAs(LibraryCall.Array.class).elements();
     }
 
     static String kindName(Tree tree) {
@@ -194,11 +195,14 @@ final class Expressions {
                 alternative -> {
                     var isInstance = ModellingMethods.isInstance(alternative, targetClass);
                     Failures.failIf(Terms.not(isInstance));
-                    return isInstance.isTrue() ? alternative : Marker.UNDEFINED;
+                    return isInstance.isFalse() ? Marker.UNDEFINED : alternative;
                 });
     }
 
     private Value readField(MemberSelectTree select, Bindings bindings) {
+        if (sources.typeOf(select.getExpression()).getKind() == TypeKind.ARRAY) {
+            return Value.of(elementsOf(select.getExpression(), bindings).size());
+        }
         var field = sources.elementOf(select);
         if (field.getModifiers().contains(Modifier.STATIC)) {
             requireTypeQualifier(select);
@@ -206,14 +210,14 @@ final class Expressions {
         return readVariable(field, bindings, () -> evaluate(select.getExpression(), bindings));
     }
 
-    private void requireTypeQualifier(MemberSelectTree staticMember) {
+    void requireTypeQualifier(MemberSelectTree staticMember) {
         if (!isTypeName(staticMember.getExpression())) {
             throw new UnsupportedConstructException(
                     "a static member that is selected from a value", "Select it from its class.");
         }
     }
 
-    private boolean isTypeName(ExpressionTree expression) {
+    boolean isTypeName(ExpressionTree expression) {
         return !(expression instanceof NewClassTree)
                 && sources.findElement(expression)
                         .filter(TypeElement.class::isInstance)
@@ -249,6 +253,10 @@ final class Expressions {
                 || name.equals("super")
                 || name.equals("this")) {
             throw new UnsupportedConstructException("the variable " + name);
+        }
+        if (evaluator.opaqueCode().hides(variable)) {
+            return Choices.mapAlternatives(
+                    owner.get(), it -> evaluator.opaqueCode().read(variable, it));
         }
         return Choices.mapAlternatives(
                 owner.get(),
@@ -332,60 +340,6 @@ final class Expressions {
                         () ->
                                 Failures.possiblySkipped(
                                         () -> requireNonNull(declaration, body.apply(arguments)))));
-    }
-
-    private Value evaluateCall(MethodInvocationTree call, Bindings bindings) {
-        var method = (ExecutableElement) sources.elementOf(call);
-        if (new LocalVariables(sources).isForEachCall(call)) {
-            throw new UnsupportedConstructException(
-                    "forEach inside an expression", "Make it a statement.");
-        }
-        var receiver = bindings.receiver();
-        if (call.getMethodSelect() instanceof MemberSelectTree select) {
-            if (method.getModifiers().contains(Modifier.STATIC)) {
-                requireTypeQualifier(select);
-            } else if (method.getSimpleName().contentEquals("equals")
-                    && JavaTypes.isStream(sources.typeOf(select.getExpression()))) {
-                throw new UnsupportedConstructException(
-                        "equals on a stream", "Compare the results of toList().");
-            } else {
-                receiver = evaluate(select.getExpression(), bindings);
-            }
-        }
-        if (method.getSimpleName().contentEquals("with")
-                && SourceIndex.ownerOf(method).toString().equals(Copyable.class.getName())) {
-            return evaluateWith(receiver, call, bindings);
-        }
-        var arguments = new ArrayList<Value>();
-        for (var argument : call.getArguments()) {
-            arguments.add(
-                    acceptsNull(method, arguments.size())
-                            ? evaluateNullable(argument, bindings)
-                            : evaluate(argument, bindings));
-        }
-        return evaluator.invoke(method, receiver, arguments);
-    }
-
-    private boolean acceptsNull(ExecutableElement method, int parameterIndex) {
-        var qualifiedName = method.getEnclosingElement() + "." + method.getSimpleName();
-        return NULL_TESTS.contains(qualifiedName)
-                || qualifiedName.equals("java.util.Objects.requireNonNullElse")
-                        && parameterIndex == 0
-                || method.getSimpleName().contentEquals("equals")
-                        && method.getParameters().size() == 1
-                        && sources.declarationOf(method) == null;
-    }
-
-    private Value evaluateWith(Value receiver, MethodInvocationTree call, Bindings bindings) {
-        if (!(call.getArguments().getFirst() instanceof MemberReferenceTree accessor)
-                || !isTypeName(accessor.getQualifierExpression())) {
-            throw new UnsupportedConstructException(
-                    "with without an accessor reference", "Write with(Type::component, value).");
-        }
-        return evaluator.copyWith(
-                receiver,
-                accessor.getName().toString(),
-                evaluate(call.getArguments().get(1), bindings));
     }
 
     /// Evaluates the arguments of a call to a library method.

@@ -41,7 +41,7 @@ final class JavaTypes {
     private JavaTypes() {}
 
     /// Returns the name of a primitive type, or the qualified name of a class, or else nothing.
-    private static String nameOf(TypeMirror type) {
+    static String nameOf(TypeMirror type) {
         if (type instanceof DeclaredType declaredType) {
             return ((TypeElement) declaredType.asElement()).getQualifiedName().toString();
         }
@@ -59,7 +59,9 @@ final class JavaTypes {
             requireCollectionKind(value, typeName.equals("java.util.Set"));
         }
         if (!isInteger(staticType)
-                || !(value instanceof Value.Scalar || value instanceof Value.Choice)) {
+                || !(value instanceof Value.Scalar
+                        || value instanceof Value.Choice
+                        || value instanceof Value.AnyOf)) {
             return value;
         }
         var boxedClass =
@@ -104,8 +106,14 @@ final class JavaTypes {
         };
     }
 
+    static boolean isComparator(TypeMirror type) {
+        return nameOf(type).equals("java.util.Comparator");
+    }
+
     static boolean isStream(TypeMirror type) {
-        return nameOf(type).matches("java\\.util\\.(stream\\.\\w*Stream|Spliterator)");
+        var name = nameOf(type);
+        return (name.startsWith("java.util.stream.") && name.endsWith("Stream"))
+                || name.equals("java.util.Spliterator");
     }
 
     private static boolean isEnum(TypeMirror type) {
@@ -122,6 +130,7 @@ final class JavaTypes {
     static boolean mayHaveIdentity(TypeMirror type) {
         return !type.getKind().isPrimitive()
                 && !isEnum(type)
+                && !isComparator(type)
                 && !nameOf(type)
                         .matches(
                                 "java\\.lang\\.(Integer|Long|Boolean|String)|java\\.util\\.(List|Set|Optional)");

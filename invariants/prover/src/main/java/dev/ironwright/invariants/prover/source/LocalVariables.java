@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 import javax.lang.model.element.Element;
+import javax.lang.model.element.Name;
 
 /// Decides when the objects in local variables can be treated as values.
 record LocalVariables(SourceIndex sources) {
@@ -68,12 +69,13 @@ record LocalVariables(SourceIndex sources) {
         return sources.startOf(repeatedScopes.isEmpty() ? use.getLeaf() : repeatedScopes.getLast());
     }
 
-    /// Returns true if one of the scopes around a use is a lambda that is not the body of a loop.
+    /// Returns true if one of the scopes around a use is a lambda that is not treated as a statement.
     private boolean isCaptured(TreePath use, List<Tree> scopes) {
         for (var path = use; path != null; path = path.getParentPath()) {
             if (path.getLeaf() instanceof LambdaExpressionTree lambda
                     && scopes.contains(lambda)
-                    && !isForEachCall(path.getParentPath().getLeaf())) {
+                    && !isForEachCall(path.getParentPath().getLeaf())
+                    && !isIfPresentCall(path.getParentPath().getLeaf())) {
                 return true;
             }
         }
@@ -82,12 +84,32 @@ record LocalVariables(SourceIndex sources) {
 
     /// Returns true for a call of a library's `forEach` with a lambda, which is treated as a loop.
     boolean isForEachCall(Tree tree) {
+        return isCallWithLambdas(tree, "forEach");
+    }
+
+    /// Returns true for a call of `ifPresent` or `ifPresentOrElse`, which is treated as an `if`.
+    boolean isIfPresentCall(Tree tree) {
+        return isCallWithLambdas(tree, "ifPresent") || isCallWithLambdas(tree, "ifPresentOrElse");
+    }
+
+    private boolean isCallWithLambdas(Tree tree, String name) {
         return tree instanceof MethodInvocationTree call
                 && call.getMethodSelect() instanceof MemberSelectTree select
-                && select.getIdentifier().contentEquals("forEach")
+                && select.getIdentifier().contentEquals(name)
                 && sources.declarationOf(sources.elementOf(call)) == null
-                && call.getArguments().size() == 1
-                && call.getArguments().getFirst() instanceof LambdaExpressionTree;
+                && !call.getArguments().isEmpty()
+                && call.getArguments().stream().allMatch(LambdaExpressionTree.class::isInstance);
+    }
+
+    static boolean testsPresence(Name method) {
+        return method.contentEquals("isPresent") || method.contentEquals("isEmpty");
+    }
+
+    boolean isOnlyTestedForPresence(Element variable) {
+        return sources.usesOf(variable).stream()
+                .allMatch(use ->
+                        use.getParentPath().getLeaf() instanceof MemberSelectTree select
+                                && testsPresence(select.getIdentifier()));
     }
 
     /// Returns true if a variable's stream is used at most once, as Java requires.

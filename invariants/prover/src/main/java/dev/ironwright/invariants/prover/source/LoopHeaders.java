@@ -15,14 +15,35 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Evaluates the ranges of loops.
 record LoopHeaders(SourceIndex sources, Expressions expressions) {
 
     Loop of(EnhancedForLoopTree loop, Bindings bindings) {
+        if (loop.getExpression() instanceof MethodInvocationTree call
+                && call.getMethodSelect() instanceof MemberSelectTree select
+                && select.getIdentifier().contentEquals("entrySet")
+                && sources.declarationOf(sources.elementOf(call)) == null
+                && expressions.evaluate(select.getExpression(), bindings)
+                        instanceof SymbolicMap map) {
+            // The elements are the keys, so that the loop can put them into another map.
+            var entry = sources.elementOf(loop.getVariable());
+            return new Loop(
+                    loop,
+                    loop.getStatement(),
+                    entry,
+                    map.keys(),
+                    Loop.Order.OF_COLLECTION,
+                    (outer, key) ->
+                            outer.with(
+                                    entry,
+                                    Value.composite(Map.Entry.class, key, map.valueAt(key))));
+        }
         var iterable = expressions.evaluate(loop.getExpression(), bindings);
         return new Loop(
                 loop,

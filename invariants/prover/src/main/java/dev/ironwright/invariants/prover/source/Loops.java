@@ -1,9 +1,7 @@
 package dev.ironwright.invariants.prover.source;
 
 import com.sun.source.tree.BreakTree;
-import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.ReturnTree;
-import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.YieldTree;
 
@@ -13,7 +11,6 @@ import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.Translation;
-import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Choice;
 import dev.ironwright.invariants.prover.value.Value.Marker;
@@ -47,7 +44,7 @@ record Loops(SourceIndex sources, Statements statements) {
                 loop.order() == Loop.Order.OF_COLLECTION
                         ? MAX_UNROLLED_ELEMENTS
                         : MAX_UNROLLED_COUNTER_VALUES;
-        if (Translation.mayUnroll(loop.tree())
+        if (Translation.mayUseOrder(loop.tree())
                 && elements.isOrdered()
                 && elements.size().isNumber()
                 && elements.size().value() <= maxIterations) {
@@ -103,9 +100,7 @@ record Loops(SourceIndex sources, Statements statements) {
                 loop.binder()
                         .apply(bindings, element)
                         .withJump(loop.tree(), Tree.Kind.CONTINUE, atEnd);
-        return loop.body() instanceof StatementTree body
-                ? statements.execute(body, innerBindings, atEnd)
-                : statements.executeEffect((ExpressionTree) loop.body(), innerBindings, atEnd);
+        return statements.executeBody(loop.body(), innerBindings, atEnd);
     }
 
     private Bindings accumulate(Loop loop, List<Accumulator> accumulators, Bindings outerBindings) {
@@ -132,13 +127,13 @@ record Loops(SourceIndex sources, Statements statements) {
                             accumulator.variable(),
                             accumulator.finalValue(
                                     loop,
-                                    element ->
-                                            Failures.ignored(() ->
-                                                    iterate(
-                                                            loop,
-                                                            element,
-                                                            neutralBindings,
-                                                            contribution))));
+                                    (start, element) ->
+                                            iterate(
+                                                    loop,
+                                                    element,
+                                                    neutralBindings.with(
+                                                            accumulator.variable(), start),
+                                                    contribution)));
         }
         return bindings;
     }
@@ -146,11 +141,7 @@ record Loops(SourceIndex sources, Statements statements) {
     private static Function<Bindings, Value> requiringUnchanged(Bindings constantBindings) {
         return finalBindings -> {
             if (!constantBindings.areUnchangedIn(finalBindings)) {
-                throw new UnsupportedConstructException(
-                        "a loop of unknown length whose iterations depend on each other",
-                        "Only search, count, set a flag, add to a new collection or put with the"
-                                + " loop variable as the key, or use filter, map or mapOf from"
-                                + " Values.");
+                throw Accumulator.dependentIterations();
             }
             return Marker.NEXT_ITERATION;
         };
@@ -164,11 +155,11 @@ record Loops(SourceIndex sources, Statements statements) {
                         loop.tree(),
                         Tree.Kind.BREAK,
                         finalBindings ->
-                                new Value.Opaque(
+                                new Value.Internal(
                                         new Break(outerBindings.changesIn(finalBindings))));
         boolean mayExit = mayExit(loop);
         if (mayExit) {
-            Translation.noteSearchedLoop(loop.tree());
+            Translation.noteUnordered(loop.tree());
         }
         UnaryOperator<Value> iteration =
                 element -> {
@@ -179,7 +170,8 @@ record Loops(SourceIndex sources, Statements statements) {
                                             element,
                                             innerBindings,
                                             requiringUnchanged(outerBindings));
-                    return mayExit ? Failures.possiblySkipped(execution) : execution.get();
+                    return requireKnownExit(
+                            mayExit ? Failures.possiblySkipped(execution) : execution.get());
                 };
         var exitResults =
                 loop.elements()
@@ -202,6 +194,24 @@ record Loops(SourceIndex sources, Statements statements) {
                 loop.elements().anyMatch(exits),
                 () -> resume(Failures.ignored(firstExitResult), outerBindings, continuation),
                 () -> continuation.apply(outerBindings));
+    }
+
+    /// The returned value may depend on an order, but whether the loop goes on must not.
+    private static Value requireKnownExit(Value iterationResult) {
+        if (iterationResult instanceof Choice choice) {
+            requireKnownExit(choice.ifTrue());
+            requireKnownExit(choice.ifFalse());
+        } else if (iterationResult instanceof Value.AnyOf(var candidates)) {
+            SymbolicCollection.Condition continues =
+                    it ->
+                            Terms.truth(
+                                    it == Marker.NEXT_ITERATION
+                                            || it instanceof Value.Internal(Break _));
+            if (!Failures.ignored(() -> candidates.anyMatch(continues)).isFalse()) {
+                throw iterationResult.unsupportedUse();
+            }
+        }
+        return iterationResult;
     }
 
     private static Term isExit(Value iterationResult) {
@@ -233,7 +243,7 @@ record Loops(SourceIndex sources, Statements statements) {
 
     private static boolean isConstant(Value value) {
         return switch (value) {
-            case Value.Opaque(Break(var changedValues)) ->
+            case Value.Internal(Break(var changedValues)) ->
                     changedValues.values().stream().allMatch(Loops::isConstant);
             case Value.Scalar scalar -> scalar.term().isLiteral();
             default -> value instanceof Marker;
@@ -249,7 +259,7 @@ record Loops(SourceIndex sources, Statements statements) {
                             condition,
                             () -> resume(ifTrue, outerBindings, continuation),
                             () -> resume(ifFalse, outerBindings, continuation));
-            case Value.Opaque(Break(var changedValues)) ->
+            case Value.Internal(Break(var changedValues)) ->
                     continuation.apply(outerBindings.withAll(changedValues));
             default ->
                     iterationResult == Marker.NEXT_ITERATION ? Marker.UNDEFINED : iterationResult;

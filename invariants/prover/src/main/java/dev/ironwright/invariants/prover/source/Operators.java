@@ -34,41 +34,60 @@ record Operators(SourceIndex sources) {
     }
 
     Value applyBinary(BinaryTree expression, Value left, Supplier<Value> right) {
+        return Choices.resolve(
+                left,
+                first ->
+                        switch (expression.getKind()) {
+                            case CONDITIONAL_AND -> shortCircuit(first.condition(), right, false);
+                            case CONDITIONAL_OR ->
+                                    shortCircuit(Terms.not(first.condition()), right, true);
+                            default ->
+                                    Choices.resolve(
+                                            right.get(),
+                                            second -> applyStrict(expression, first, second));
+                        });
+    }
+
+    private static Value shortCircuit(Term needsRight, Supplier<Value> right, boolean shortResult) {
+        var value = Failures.guarded(needsRight, Value.Marker.UNDEFINED, right);
+        if (Choices.dependsOnOrder(value)) {
+            return Choices.merge(needsRight, value, Value.constant(shortResult));
+        }
+        return Value.of(
+                shortResult
+                        ? Terms.implies(needsRight, value.condition())
+                        : Terms.and(needsRight, value.condition()));
+    }
+
+    private Value applyStrict(BinaryTree expression, Value left, Value right) {
         var resultKind = sources.typeOf(expression).getKind();
         if (resultKind == TypeKind.BOOLEAN) {
             return Value.of(applyBooleanOperator(expression, left, right));
         }
-        var rightValue = right.get();
         return resultKind.isPrimitive()
-                ? Value.of(applyArithmetic(expression, left.term(), rightValue.term()))
+                ? Value.of(applyArithmetic(expression, left.term(), right.term()))
                 : Value.Marker.TEXT;
     }
 
-    private Term applyBooleanOperator(BinaryTree expression, Value left, Supplier<Value> right) {
+    private Term applyBooleanOperator(BinaryTree expression, Value left, Value right) {
         return switch (expression.getKind()) {
-            case CONDITIONAL_AND -> Failures.and(left.condition(), () -> right.get().condition());
-            case CONDITIONAL_OR ->
-                    Terms.not(
-                            Failures.and(
-                                    Terms.not(left.condition()),
-                                    () -> Terms.not(right.get().condition())));
-            case AND -> Terms.and(left.condition(), right.get().condition());
-            case OR -> Terms.or(left.condition(), right.get().condition());
-            case XOR -> Terms.not(Terms.equal(left.condition(), right.get().condition()));
-            case EQUAL_TO -> areEqual(expression, left, right.get());
-            case NOT_EQUAL_TO -> Terms.not(areEqual(expression, left, right.get()));
-            case LESS_THAN -> Terms.less(left.term(), right.get().term());
-            case LESS_THAN_EQUAL -> Terms.atMost(left.term(), right.get().term());
-            case GREATER_THAN -> Terms.less(right.get().term(), left.term());
-            case GREATER_THAN_EQUAL -> Terms.atMost(right.get().term(), left.term());
+            case AND -> Terms.and(left.condition(), right.condition());
+            case OR -> Terms.or(left.condition(), right.condition());
+            case XOR -> Terms.not(Terms.equal(left.condition(), right.condition()));
+            case EQUAL_TO -> areEqual(expression, left, right);
+            case NOT_EQUAL_TO -> Terms.not(areEqual(expression, left, right));
+            case LESS_THAN -> Terms.less(left.term(), right.term());
+            case LESS_THAN_EQUAL -> Terms.atMost(left.term(), right.term());
+            case GREATER_THAN -> Terms.less(right.term(), left.term());
+            case GREATER_THAN_EQUAL -> Terms.atMost(right.term(), left.term());
             default -> throw unsupported(expression);
         };
     }
 
     /// In a model, `==` on references means `equals`, except for the objects in static fields.
     private Term areEqual(BinaryTree expression, Value left, Value right) {
-        var isLeftNull = Nulls.isNull(left);
-        var isRightNull = Nulls.isNull(right);
+        var isLeftNull = right == Value.Marker.NULL ? Nulls.test(left) : Nulls.isNull(left);
+        var isRightNull = left == Value.Marker.NULL ? Nulls.test(right) : Nulls.isNull(right);
         return Choices.branch(
                         Terms.or(isLeftNull, isRightNull),
                         () -> Value.of(Terms.and(isLeftNull, isRightNull)),

@@ -69,6 +69,25 @@ record Patterns(SourceIndex sources, Evaluator evaluator, Expressions expression
         };
     }
 
+    /// Evaluates one of two pieces of code, depending on a condition.
+    Value branch(
+            ExpressionTree condition,
+            Bindings bindings,
+            Function<Bindings, Value> ifTrue,
+            Function<Bindings, Value> ifFalse) {
+        Function<Match, Value> select =
+                match ->
+                        Choices.branch(
+                                match.condition,
+                                () -> ifTrue.apply(match.bindings),
+                                () -> ifFalse.apply(match.bindings));
+        return isTypeTest(condition)
+                ? select.apply(test(condition, bindings))
+                : Choices.resolve(
+                        expressions.evaluate(condition, bindings),
+                        it -> select.apply(new Match(it.condition(), bindings)));
+    }
+
     /// Evaluates any boolean expression.
     Match test(ExpressionTree condition, Bindings bindings) {
         if (!isTypeTest(condition)) {
@@ -169,8 +188,8 @@ record Patterns(SourceIndex sources, Evaluator evaluator, Expressions expression
         return Choices.mapAlternatives(
                 value,
                 alternative ->
-                        ModellingMethods.isInstance(alternative, type).isTrue()
-                                ? alternative
-                                : Marker.UNDEFINED);
+                        ModellingMethods.isInstance(alternative, type).isFalse()
+                                ? Marker.UNDEFINED
+                                : alternative);
     }
 }

@@ -27,12 +27,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import javax.lang.model.element.Element;
@@ -41,27 +43,32 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
+import javax.lang.model.util.Types;
 
 /// Connects a model's syntax trees, javac's elements and the loaded classes.
 public final class SourceIndex {
     private final Trees trees;
     private final Elements elements;
+    private final Types types;
     private final ClassLoader classLoader;
     private final IdentityHashMap<Tree, TreePath> pathsByTree = new IdentityHashMap<>();
     private final Map<Element, Tree> declarationsByElement = new HashMap<>();
     private final Map<String, TypeElement> typesByBinaryName = new LinkedHashMap<>();
     private final Map<Element, List<TreePath>> usesByVariable = new HashMap<>();
+    private final Set<Class<?>> plainRecords = new HashSet<>();
     private boolean hasStaticInitializer;
     private boolean hasConstantObjects;
 
     public SourceIndex(ResolvedSources sources, ClassLoader classLoader) {
         trees = sources.trees();
         elements = sources.task().getElements();
+        types = sources.task().getTypes();
         this.classLoader = classLoader;
         for (var unit : sources.syntaxTreesByFile().values()) {
             new TreePathScanner<@Nullable Void, @Nullable Void>() {
@@ -220,6 +227,20 @@ public final class SourceIndex {
         }
     }
 
+    /// Returns the class of a type without its type arguments.
+    Class<?> erasureOf(TypeMirror type) {
+        return switch (types.erasure(type)) {
+            case DeclaredType declared -> classOf(declared.asElement());
+            case ArrayType array -> erasureOf(array.getComponentType()).arrayType();
+            default -> Objects.requireNonNull(Class.forPrimitiveName(JavaTypes.nameOf(type)));
+        };
+    }
+
+    /// Returns the types that the model's sources declare.
+    List<TypeElement> declaredTypes() {
+        return List.copyOf(typesByBinaryName.values());
+    }
+
     /// Returns the class that declares a member.
     static Element ownerOf(Element member) {
         return Objects.requireNonNull(member.getEnclosingElement());
@@ -258,7 +279,7 @@ public final class SourceIndex {
 
     /// Checks that a record's source is known, and that it is compared by its components.
     public void requirePlainRecord(Class<?> recordClass) {
-        if (Library.isPlainRecord(recordClass)) {
+        if (Library.isPlainRecord(recordClass) || plainRecords.contains(recordClass)) {
             return;
         }
         var type = typesByBinaryName.get(recordClass.getName());
@@ -275,6 +296,7 @@ public final class SourceIndex {
                         declaration);
             }
         }
+        plainRecords.add(recordClass);
     }
 
     /// Returns true if a record declares a constructor or an accessor, so that a copy of an

@@ -12,12 +12,14 @@ import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.ForLoopTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.IfTree;
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.SwitchTree;
 import com.sun.source.tree.ThrowTree;
+import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.tree.YieldTree;
 
@@ -30,6 +32,7 @@ import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.protocols.Values;
 
 import org.jspecify.annotations.Nullable;
 
@@ -90,22 +93,26 @@ final class Statements {
             case BlockTree block -> executeAll(block.getStatements(), bindings, continuation);
             case EmptyStatementTree _ -> continuation.apply(bindings);
             case VariableTree variable ->
-                    continuation.apply(
-                            variable.getInitializer() == null
-                                    ? bindings.with(sources.elementOf(variable), Marker.UNDEFINED)
-                                    : assign(
+                    variable.getInitializer() == null
+                            ? continuation.apply(
+                                    bindings.with(sources.elementOf(variable), Marker.UNDEFINED))
+                            : resolve(
+                                    sources.elementOf(variable),
+                                    assign(
                                             sources.elementOf(variable),
                                             variable.getInitializer(),
-                                            bindings));
+                                            bindings),
+                                    continuation);
             case ReturnTree exit when exit.getExpression() != null ->
                     expressions.evaluate(exit.getExpression(), bindings);
-            case IfTree choice -> {
-                var match = expressions.patterns().test(choice.getCondition(), bindings);
-                yield Choices.branch(
-                        match.condition(),
-                        () -> execute(choice.getThenStatement(), match.bindings(), continuation),
-                        () -> execute(choice.getElseStatement(), match.bindings(), continuation));
-            }
+            case IfTree choice ->
+                    expressions
+                            .patterns()
+                            .branch(
+                                    choice.getCondition(),
+                                    bindings,
+                                    it -> execute(choice.getThenStatement(), it, continuation),
+                                    it -> execute(choice.getElseStatement(), it, continuation));
             case ExpressionStatementTree effect ->
                     executeEffect(effect.getExpression(), bindings, continuation);
             case EnhancedForLoopTree loop ->
@@ -151,7 +158,7 @@ final class Statements {
                             "a label", "Move the statement to a method, and leave it with return.");
             case WHILE_LOOP, DO_WHILE_LOOP ->
                     new UnsupportedConstructException(
-                            "a while loop", "Use a stream, or do one iteration in each step.");
+                            "a while loop", "Use a stream or a for loop. " + OpaqueCode.REMEDY);
             case RETURN -> new UnsupportedConstructException("a return statement without a value");
             default ->
                     new UnsupportedConstructException(
@@ -182,12 +189,64 @@ final class Statements {
     /// Executes an expression that is a statement.
     Value executeEffect(
             ExpressionTree expression, Bindings bindings, Function<Bindings, Value> continuation) {
-        return expression instanceof MethodInvocationTree call
-                        && new LocalVariables(sources).isForEachCall(call)
-                ? loops.execute(loopHeaders.of(call, bindings), bindings, continuation)
-                : continuation.apply(
-                        Rejections.recover(
-                                () -> applyEffect(expression, bindings), () -> bindings));
+        var locals = new LocalVariables(sources);
+        if (expression instanceof MethodInvocationTree call && locals.isForEachCall(call)) {
+            return loops.execute(loopHeaders.of(call, bindings), bindings, continuation);
+        }
+        if (expression instanceof MethodInvocationTree call && locals.isIfPresentCall(call)) {
+            var optional =
+                    expressions.evaluate(
+                            ((MemberSelectTree) call.getMethodSelect()).getExpression(), bindings);
+            return Choices.resolve(
+                    optional, it -> executeIfPresent(call, it, bindings, continuation));
+        }
+        var next = Rejections.recover(() -> applyEffect(expression, bindings), () -> bindings);
+        return expression instanceof AssignmentTree assignment
+                ? resolve(sources.elementOf(assignment.getVariable()), next, continuation)
+                : continuation.apply(next);
+    }
+
+    /// Executes the body of a loop, or of a lambda that is treated as a statement.
+    Value executeBody(Tree body, Bindings bindings, Function<Bindings, Value> continuation) {
+        return body instanceof StatementTree statement
+                ? execute(statement, bindings, continuation)
+                : executeEffect((ExpressionTree) body, bindings, continuation);
+    }
+
+    private Value executeIfPresent(
+            MethodInvocationTree call,
+            Value optional,
+            Bindings bindings,
+            Function<Bindings, Value> continuation) {
+        if (optional == Marker.UNDEFINED) {
+            return optional;
+        }
+        if (!(optional instanceof Value.OptionalValue(var isPresent, var content))) {
+            throw optional.unsupportedUse();
+        }
+        var lambdas = Values.map(call.getArguments(), LambdaExpressionTree.class::cast);
+        var parameter = sources.elementOf(lambdas.getFirst().getParameters().getFirst());
+        return Choices.branch(
+                isPresent,
+                () ->
+                        executeBody(
+                                lambdas.getFirst().getBody(),
+                                bindings.with(parameter, content),
+                                continuation),
+                () ->
+                        lambdas.size() == 1
+                                ? continuation.apply(bindings)
+                                : executeBody(lambdas.getLast().getBody(), bindings, continuation));
+    }
+
+    /// Continues for each value that a variable may have, so that all of its uses agree.
+    private Value resolve(
+            Element variable, Bindings bindings, Function<Bindings, Value> continuation) {
+        var value = bindings.find(variable).orElse(Marker.UNDEFINED);
+        return !Choices.dependsOnOrder(value)
+                        || new LocalVariables(sources).isOnlyTestedForPresence(variable)
+                ? continuation.apply(bindings)
+                : Choices.resolve(value, it -> continuation.apply(bindings.with(variable, it)));
     }
 
     /// Only a local variable may hold null. It may also take the old value of a changed key.
@@ -232,7 +291,7 @@ final class Statements {
                     case SUBTRACT -> Terms.minus(oldValue.term(), operand.term());
                     case AND -> Terms.and(oldValue.condition(), operand.condition());
                     case OR -> Terms.or(oldValue.condition(), operand.condition());
-                    case INSERT, PUT, OTHER -> throw unsupportedUpdate();
+                    default -> throw unsupportedUpdate();
                 };
         return bindings.with(update.variable(), JavaTypes.convert(Value.of(newValue), type));
     }

@@ -25,6 +25,8 @@ import javax.lang.model.element.Modifier;
 /// Recognizes the expressions that change a variable or the collection in it.
 record Updates(SourceIndex sources) {
 
+    private static final String API = "dev.ironwright.protocols.";
+
     enum Operation {
         /// `x++`, `x += operand` or `x = x + operand`.
         ADD,
@@ -33,10 +35,17 @@ record Updates(SourceIndex sources) {
         AND,
         /// `x |= operand` or `x = true`.
         OR,
-        /// `x.add(…)` or `x.addAll(…)`.
+        /// `x.add(…)`, `x = plus(x, …)` and their relatives.
         INSERT,
-        /// `x.put(operand, …)`, whose result is not used.
+        /// `x = put(x, …)`, or `x.put(…)` if its result is not used.
         PUT,
+        /// `x.merge(…)` or `x.putIfAbsent(…)`, whose result is not used.
+        MERGE,
+        /// `x = x.send(…)`, `x = x.broadcast(…)` or a chain of these.
+        SEND,
+        /// `x = Math.max(x, …)`.
+        MAX,
+        MIN,
         OTHER
     }
 
@@ -81,7 +90,13 @@ record Updates(SourceIndex sources) {
                                 update(
                                         select.getExpression(),
                                         isResultUsed(call) ? Operation.OTHER : Operation.PUT,
-                                        call.getArguments().getFirst(),
+                                        null,
+                                        1);
+                        case "merge", "putIfAbsent" ->
+                                update(
+                                        select.getExpression(),
+                                        isResultUsed(call) ? Operation.OTHER : Operation.MERGE,
+                                        null,
                                         1);
                         default -> update(select.getExpression(), Operation.OTHER, null, 1);
                     };
@@ -112,7 +127,43 @@ record Updates(SourceIndex sources) {
                 && sources.findElement(leftName).equals(sources.findElement(target))) {
             return update(target, operationOf(binary), binary.getRightOperand(), 2);
         }
-        return update(target, Operation.OTHER, null, 1);
+        var operation = operationOn(target, newValue);
+        return update(target, operation, null, operation == Operation.OTHER ? 1 : 2);
+    }
+
+    /// Classifies a call whose receiver or first argument is the target, or another such call.
+    private Operation operationOn(ExpressionTree target, ExpressionTree newValue) {
+        if (!(newValue instanceof MethodInvocationTree call)) {
+            return Operation.OTHER;
+        }
+        var method = sources.elementOf(call);
+        var operation =
+                switch (method.getEnclosingElement() + "." + method.getSimpleName()) {
+                    case API + "Values.plus",
+                            API + "Values.append",
+                            API + "Values.union",
+                            API + "Values.concat" ->
+                            Operation.INSERT;
+                    case API + "Values.put" -> Operation.PUT;
+                    case API + "Outcome.Move.send",
+                            API + "Outcome.Move.broadcast",
+                            API + "Outcome.Move.sendAll" ->
+                            Operation.SEND;
+                    case "java.lang.Math.max" -> Operation.MAX;
+                    case "java.lang.Math.min" -> Operation.MIN;
+                    default -> Operation.OTHER;
+                };
+        if (operation == Operation.OTHER) {
+            return operation;
+        }
+        var oldValue =
+                operation == Operation.SEND
+                        ? ((MemberSelectTree) call.getMethodSelect()).getExpression()
+                        : call.getArguments().getFirst();
+        boolean isTarget =
+                oldValue instanceof IdentifierTree
+                        && sources.findElement(oldValue).equals(sources.findElement(target));
+        return isTarget || operationOn(target, oldValue) == operation ? operation : Operation.OTHER;
     }
 
     private static Operation operationOf(ExpressionTree expression) {

@@ -131,7 +131,11 @@ public final class EnvironmentSteps {
                     var newStates = crashes.statesAfterCrash().call(host.field(1)).elements();
                     Failures.failIf(newStates.isEmpty());
                     return newStates.map(newState ->
-                            state.withHostState(role, Role.indexOf(host.field(0)), newState)
+                            state.withHostState(
+                                            role,
+                                            Role.indexOf(host.field(0)),
+                                            host.field(1),
+                                            newState)
                                     .asValue());
                 });
     }

@@ -6,6 +6,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.OpaqueTypes;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.SealedTypes;
 import dev.ironwright.invariants.prover.value.StatePaths;
@@ -39,13 +40,19 @@ public final class InvariantCandidates {
     private final TransitionSystem system;
     private final List<List<GuessedInvariant>> candidateGroups = new ArrayList<>();
 
-    private InvariantCandidates(TransitionSystem system) {
+    private final boolean guessesUpperEnds;
+
+    private InvariantCandidates(TransitionSystem system, boolean guessesUpperEnds) {
+        this.guessesUpperEnds = guessesUpperEnds;
         this.system = system;
     }
 
     /// Returns groups of alternatives, strongest first. A proof uses one of each group at most.
-    public static List<List<GuessedInvariant>> of(TransitionSystem system) {
-        var candidates = new InvariantCandidates(system);
+    ///
+    /// @param guessesUpperEnds whether to compare each integer with each bound
+    public static List<List<GuessedInvariant>> of(
+            TransitionSystem system, boolean guessesUpperEnds) {
+        var candidates = new InvariantCandidates(system, guessesUpperEnds);
         system.layout().roles().forEach(candidates::addForRole);
         system.sharedClass()
                 .ifPresent(type ->
@@ -73,7 +80,7 @@ public final class InvariantCandidates {
                 List.of(),
                 state -> state.hostsOf(role).map(host -> host.field(1)));
         var components =
-                role.stateClass().isRecord()
+                role.stateClass().isRecord() && !OpaqueTypes.isOpaque(role.stateClass())
                         ? Records.components(role.stateClass())
                         : List.<RecordComponent>of();
         for (int i = 0; i < components.size(); i++) {
@@ -143,6 +150,9 @@ public final class InvariantCandidates {
             List<String> domainNames,
             Function<SymbolicState, SymbolicCollection> values) {
         var valueClass = StatePaths.rawClassOf(type);
+        if (OpaqueTypes.isOpaque(valueClass)) {
+            return;
+        }
         if (valueClass == Optional.class || valueClass == Set.class || valueClass == List.class) {
             addForValues(
                     StatePaths.elementTypeOf(type),
@@ -251,7 +261,7 @@ public final class InvariantCandidates {
                             "is at least " + least, it -> Terms.atMost(Term.number(least), it)));
         }
         candidateGroups.add(lowerEnds);
-        if (domainGuess.isEmpty()) {
+        if (domainGuess.isEmpty() && guessesUpperEnds) {
             var upperEnds = new ArrayList<GuessedInvariant>();
             system.domains()
                     .integerBounds()

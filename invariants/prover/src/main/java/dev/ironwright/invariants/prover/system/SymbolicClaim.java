@@ -72,21 +72,10 @@ public final class SymbolicClaim implements Property {
                                     var state = system.arbitraryState("", Map.of());
                                     // The values in initial states and successors have other forms
                                     // than arbitrary ones.
-                                    Failures.ignored(() ->
-                                            Terms.or(
-                                                    system.anyInitialState(claim::holdsInitially),
-                                                    Terms.or(
-                                                            Values.map(
-                                                                    system.stepNames(),
-                                                                    step ->
-                                                                            system.anySuccessor(
-                                                                                    state,
-                                                                                    step,
-                                                                                    successor ->
-                                                                                            claim
-                                                                                                    .holdsForStep(
-                                                                                                            state,
-                                                                                                            successor))))));
+                                    Failures.ignored(() -> {
+                                        system.forEachStep(claim::holdsForStep);
+                                        return system.anyInitialState(claim::holdsInitially);
+                                    });
                                     return claim.holdsIn(state);
                                 });
         claim.countsElements = Aggregates.occurIn(formula);
@@ -131,6 +120,10 @@ public final class SymbolicClaim implements Property {
 
     @Override
     public boolean isStateInvariant() {
+        return isStateInvariant(type);
+    }
+
+    public static boolean isStateInvariant(ClaimType type) {
         return type.is(Invariant.class) || type.is(Witnessed.class);
     }
 
@@ -214,19 +207,18 @@ public final class SymbolicClaim implements Property {
             return evaluator
                     .call(instance, InParts.class, "parts")
                     .elements()
-                    .allMatch(part -> part.call().condition());
+                    .allMatch(part -> Choices.isCertain(part.call()));
         }
         return type.witness()
                 .map(witness -> hasAcceptedWitness(instance, rangeOf(witness, before, after)))
                 .orElseGet(() ->
-                        evaluator
-                                .call(
+                        Choices.isCertain(
+                                evaluator.call(
                                         instance,
                                         type.is(Invariant.class)
                                                 ? Invariant.class
                                                 : StepInvariant.class,
-                                        "holds")
-                                .condition());
+                                        "holds")));
     }
 
     /// A witness must be present, and every one that could be returned must be accepted.
@@ -282,6 +274,8 @@ public final class SymbolicClaim implements Property {
                                             hostId,
                                             inboxOf(after, messageType, hostId)));
             case Component.SharedVariables _ -> SymbolicCollection.of(after.shared());
+            case Component.GhostVariables _ when layout.initialGhost().isEmpty() ->
+                    throw new UnsupportedConstructException("a claim about opaque ghost variables");
             case Component.GhostVariables _ -> SymbolicCollection.of(after.ghost());
             case Component.TheBounds _ -> SymbolicCollection.of(system.domains().bounds());
             case Component.Values(var parameter) -> system.domains().of(parameter);

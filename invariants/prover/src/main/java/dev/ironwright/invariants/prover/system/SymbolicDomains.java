@@ -13,6 +13,7 @@ import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.When;
 import dev.ironwright.protocols.model.ActionType;
@@ -32,7 +33,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The values that the parameters of actions and claims range over, by the rules of [Domains].
-record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout) {
+record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, boolean allowsAnyClock) {
 
     SymbolicCollection of(Parameter parameter) {
         var parameterClass = StatePaths.rawClassOf(parameter.type());
@@ -63,9 +64,19 @@ record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout) {
                             .filter(parameter -> parameter.name().equals(component.getName()))
                             .findFirst()
                             .map(parameter -> subsetsOf(parameter).orElseGet(() -> of(parameter)))
+                            .map(domain ->
+                                    allowsAnyClock && component.isAnnotationPresent(Now.class)
+                                            ? shifted(domain, component.getName())
+                                            : domain)
                             .orElseGet(() -> SymbolicCollection.of(sharedValue)));
         }
         return instancesOf(type.record(), componentDomains);
+    }
+
+    /// Adds an unknown number to the readings of a clock. It is 0 in sampled states.
+    private static SymbolicCollection shifted(SymbolicCollection readings, String name) {
+        var offset = Term.function("offset!" + name, false, List.of());
+        return readings.map(it -> Value.of(Terms.plus(it.term(), offset)));
     }
 
     /// Returns the values of a parameter that ranges over subsets.

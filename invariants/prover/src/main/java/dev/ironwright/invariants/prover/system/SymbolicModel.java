@@ -34,7 +34,8 @@ public record SymbolicModel(
             Evaluator evaluator,
             Model model,
             SymbolicBounds bounds,
-            Optional<Network> networkOverride) {
+            Optional<Network> networkOverride,
+            boolean allowsAnyClock) {
         return evaluator
                 .sources()
                 .locatedAt(
@@ -55,7 +56,12 @@ public record SymbolicModel(
                                             assumptions.add(Terms.atMost(Terms.ZERO, role.size())));
                             var checks = describeChecks(evaluator, model, bounds, setup.failure());
                             var system =
-                                    new TransitionSystem(evaluator, model, bounds.value(), layout);
+                                    new TransitionSystem(
+                                            evaluator,
+                                            model,
+                                            bounds.value(),
+                                            layout,
+                                            allowsAnyClock);
                             var symbolicModel =
                                     new SymbolicModel(
                                             system, bounds, List.copyOf(assumptions), checks);

@@ -4,13 +4,18 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Layout;
+import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.UnknownCalls;
 import dev.ironwright.invariants.prover.value.UnknownValues;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.Packet;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /// The packets in a state. The duplicating network is a relation for each message class. The
@@ -35,9 +40,7 @@ record SymbolicNetwork(
         return new SymbolicNetwork(
                 consumes,
                 messageClass -> unknowns.packets(messageClass, consumes),
-                packet ->
-                        unknowns.packetTable(
-                                messageClassOf(packet), consumes, Equality.tupleOf(packet)));
+                packet -> unknowns.copiesOf(messageClassOf(packet), packet));
     }
 
     static Class<?> messageClassOf(Value packet) {
@@ -45,6 +48,23 @@ record SymbolicNetwork(
             return message.type();
         }
         throw new UnsupportedConstructException("a message that is not a record");
+    }
+
+    /// Returns the packets that a host's sends create.
+    static SymbolicCollection sentBy(Value hostId, SymbolicCollection sends) {
+        return sends.map(
+                send -> Value.composite(Packet.class, hostId, send.field(0), send.field(1)));
+    }
+
+    /// Records a failure if a destination does not exist. One that opaque code chose is assumed to.
+    static void requireDestinations(SymbolicCollection packets, Layout layout) {
+        var destinations = packets.map(it -> it.field(DESTINATION_FIELD));
+        Failures.failIf(
+                Terms.not(
+                        destinations.allMatch(it ->
+                                UnknownCalls.isCallFunction(Role.indexOf(it).name())
+                                        ? Terms.TRUE
+                                        : layout.hosts().contains(it))));
     }
 
     /// Splits each packet whose message may have several classes.
@@ -87,9 +107,15 @@ record SymbolicNetwork(
                                                     Terms.not(Equality.of(first, second)))));
                     return Terms.conditional(
                             repeatsSource,
-                            matches.size(),
+                            sizeOf(matches),
                             matches.map(packet -> packet.field(SOURCE_FIELD)).toSet().size());
                 });
+    }
+
+    private static Term sizeOf(SymbolicCollection packets) {
+        return UnknownValues.hasTuples(packets)
+                ? packets.size()
+                : UnknownCalls.termOf("size", int.class, packets, it -> ((Set<?>) it).size());
     }
 
     /// Returns the network after a step.

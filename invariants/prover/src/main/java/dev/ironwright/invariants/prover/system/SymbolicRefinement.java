@@ -5,7 +5,6 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.StatePaths;
-import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.Constraint;
@@ -14,7 +13,6 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Model;
 
 import java.util.Set;
-import java.util.function.Supplier;
 
 /// One instance of a refinement claim, which maps one state to its specification.
 record SymbolicRefinement(Evaluator evaluator, Value claimInstance) {
@@ -25,10 +23,8 @@ record SymbolicRefinement(Evaluator evaluator, Value claimInstance) {
 
     Term mapsToInitialState() {
         var abstractState = abstractState();
-        return exactly(() ->
-                specification()
-                        .anyInitialState(
-                                initialState -> Equality.of(initialState.shared(), abstractState)));
+        return specification()
+                .anyInitialState(initial -> Equality.of(initial.shared(), abstractState));
     }
 
     /// Returns the condition that the specification stutters or takes one step. That suffices
@@ -40,36 +36,18 @@ record SymbolicRefinement(Evaluator evaluator, Value claimInstance) {
                 Terms.less(
                         Terms.ZERO,
                         evaluator.call(claimInstance, Refinement.class, "steps").term());
+        // Additional steps are harmless in a protocol, but would weaken a specification.
+        var specification = specification();
+        var steps =
+                Values.map(
+                        specification.stepNames(),
+                        name ->
+                                specification.anyCertainSuccessor(
+                                        SymbolicState.ofSpecification(source),
+                                        name,
+                                        next -> Equality.of(next.shared(), destination)));
         return Terms.or(
-                Equality.of(source, destination),
-                Terms.and(
-                        allowsOneStep,
-                        exactly(() -> {
-                            var specification = specification();
-                            return Terms.or(
-                                    Values.map(
-                                            specification.stepNames(),
-                                            stepName ->
-                                                    specification.anySuccessor(
-                                                            SymbolicState.ofSpecification(source),
-                                                            stepName,
-                                                            successor ->
-                                                                    Equality.of(
-                                                                            successor.shared(),
-                                                                            destination))));
-                        })));
-    }
-
-    /// Additional executions are harmless in a protocol, but would weaken a specification.
-    private static Term exactly(Supplier<Term> specificationFormula) {
-        int approximationCount = Translation.approximationCount();
-        var formula = specificationFormula.get();
-        if (Translation.approximationCount() != approximationCount) {
-            throw new UnsupportedConstructException(
-                    "a specification that depends on the order of a collection",
-                    "Make the element a parameter of the action.");
-        }
-        return formula;
+                Equality.of(source, destination), Terms.and(allowsOneStep, Terms.or(steps)));
     }
 
     private TransitionSystem specification() {
@@ -91,6 +69,6 @@ record SymbolicRefinement(Evaluator evaluator, Value claimInstance) {
             throw new UnsupportedConstructException(
                     "a specification with a Set parameter", "Let each action choose one element.");
         }
-        return new TransitionSystem(evaluator, model, specified.field(1), layout);
+        return new TransitionSystem(evaluator, model, specified.field(1), layout, false);
     }
 }

@@ -9,6 +9,7 @@ import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.At;
 
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /// A global state. A successor is an expression over its predecessor, not a second set of
 /// functions.
@@ -38,7 +39,7 @@ public record SymbolicState(
 
     /// Returns this state as an element for a collection of states.
     Value asValue() {
-        return new Value.Opaque(this);
+        return new Value.Internal(this);
     }
 
     /// Returns the `At` of each host in a role.
@@ -56,18 +57,38 @@ public record SymbolicState(
         return network.consumes() ? network.copies().apply(packet) : Terms.ONE;
     }
 
-    SymbolicState withHostState(Role changedRole, Term changedIndex, Value newState) {
-        return new SymbolicState(
+    SymbolicState withHostState(
+            Role changedRole, Term changedIndex, Value oldState, Value newState) {
+        BiFunction<Role, Term, Value> newStates =
                 (role, index) ->
                         role.stateClass() == changedRole.stateClass()
-                                ? Choices.merge(
+                                ? mergeChanges(
                                         Terms.equal(index, changedIndex),
+                                        oldState,
                                         newState,
                                         hostStates.apply(role, index))
-                                : hostStates.apply(role, index),
-                shared,
-                ghost,
-                network);
+                                : hostStates.apply(role, index);
+        return new SymbolicState(newStates, shared, ghost, network);
+    }
+
+    /// Keeps the expression of each field that a step has only copied. A claim that reads no other
+    /// field is then the same formula as before, and needs no solver.
+    private static Value mergeChanges(Term isActor, Value before, Value after, Value own) {
+        if (after.equals(before)) {
+            return own;
+        }
+        if (before instanceof Value.Composite old
+                && own instanceof Value.Composite
+                && after instanceof Value.Composite(var type, var fields)
+                && old.type() == type) {
+            var merged =
+                    IntStream.range(0, fields.size())
+                            .mapToObj(i ->
+                                    mergeChanges(
+                                            isActor, old.field(i), fields.get(i), own.field(i)));
+            return new Value.Composite(type, merged.toList());
+        }
+        return Choices.merge(isActor, after, own);
     }
 
     SymbolicState withShared(Value newShared) {

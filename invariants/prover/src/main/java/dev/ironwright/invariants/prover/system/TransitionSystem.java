@@ -1,12 +1,13 @@
 package dev.ironwright.invariants.prover.system;
 
 import dev.ironwright.invariants.prover.library.ModellingMethods;
+import dev.ironwright.invariants.prover.library.Outcomes;
+import dev.ironwright.invariants.prover.library.Outcomes.Certainty;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
-import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.Role;
@@ -22,7 +23,6 @@ import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Inbox;
-import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.ReadHosts;
 import dev.ironwright.protocols.ReadInbox;
@@ -33,6 +33,7 @@ import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,19 +51,23 @@ public final class TransitionSystem {
     private final Layout layout;
     private final SymbolicDomains domains;
     private final MessageClasses messageClasses;
+    private final InitialStates initialStates;
+    private final Map<String, Successors> arbitrarySteps = new HashMap<>();
 
-    TransitionSystem(Evaluator evaluator, Model model, Value bounds, Layout layout) {
+    TransitionSystem(
+            Evaluator evaluator, Model model, Value bounds, Layout layout, boolean allowsAnyClock) {
         this.evaluator = evaluator;
         this.model = model;
         this.layout = layout;
-        domains = new SymbolicDomains(evaluator, bounds, layout);
+        domains = new SymbolicDomains(evaluator, bounds, layout, allowsAnyClock);
         messageClasses = new MessageClasses(evaluator.sources());
+        initialStates = new InitialStates(layout, messageClasses);
     }
 
     /// Evaluates the `setup` method of a model.
     static Layout layoutOf(Evaluator evaluator, Model model, Value bounds) {
         if (evaluator.call(Value.composite(model.type()), Protocol.class, "setup", bounds)
-                instanceof Value.Opaque(Layout layout)) {
+                instanceof Value.Internal(Layout layout)) {
             return layout;
         }
         throw new UnsupportedConstructException(
@@ -73,6 +78,7 @@ public final class TransitionSystem {
     /// Translates all steps, to find the classes of the messages that can be sent.
     void findMessageClasses() {
         var state = arbitraryState("", Map.of());
+        anyInitialState(_ -> Terms.TRUE);
         messageClasses.findAll(() ->
                 stepNames().forEach(stepName -> anySuccessor(state, stepName, _ -> Terms.TRUE)));
         requireDistinctNames(messageClasses());
@@ -92,6 +98,11 @@ public final class TransitionSystem {
                         "Give each its own record and name.");
             }
         }
+    }
+
+    /// Returns the opaque types and methods on which the translation so far depends.
+    public List<String> opaqueNames() {
+        return evaluator.opaqueCode().names();
     }
 
     Evaluator evaluator() {
@@ -155,23 +166,20 @@ public final class TransitionSystem {
 
     /// Returns the condition that some initial state satisfies a condition.
     public Term anyInitialState(Function<SymbolicState, Term> condition) {
-        return layout.initialShared()
-                .orElseGet(() -> SymbolicCollection.of(Marker.UNDEFINED))
-                .anyMatch(shared ->
-                        condition.apply(
-                                new SymbolicState(
-                                        this::initialHostState,
-                                        shared,
-                                        layout.initialGhost().orElse(Marker.UNDEFINED),
-                                        SymbolicNetwork.empty(layout.network().consumes()))));
+        return initialStates.anyMatch(condition);
+    }
+
+    /// Returns the condition that a state is initial, without unknown choices.
+    public Term isInitial(SymbolicState state) {
+        return initialStates.anyMatchLike(state, initial -> areEqual(initial, state));
     }
 
     Value initialHostState(Role role, Term index) {
-        return role.initialState(contextOf(role, role.host(index)));
+        return initialStates.hostState(role, index);
     }
 
     private Value contextOf(Role role, Value hostId) {
-        return new Value.Opaque(new Layout.HostContext(layout, role, hostId));
+        return new Value.Internal(new Layout.HostContext(layout, role, hostId));
     }
 
     /// Returns the distinct packets whose messages have a type.
@@ -200,11 +208,39 @@ public final class TransitionSystem {
     public Term anySuccessor(
             SymbolicState state, String stepName, Function<SymbolicState, Term> condition) {
         return Rejections.recover(
-                () -> translateStep(state, stepName, condition), () -> Terms.FALSE);
+                () -> translateStep(state, stepName, Certainty.POSSIBLE, condition),
+                () -> Terms.FALSE);
+    }
+
+    /// Evaluates a step once, for many conditions on its successors.
+    public Successors successorsOf(SymbolicState state, String stepName) {
+        return new Successors(condition -> anySuccessor(state, stepName, condition));
+    }
+
+    /// Evaluates a condition on every form that a successor can have, to find unsupported constructs.
+    void forEachStep(BiFunction<SymbolicState, SymbolicState, Term> condition) {
+        var state = arbitraryState("", Map.of());
+        for (var name : stepNames()) {
+            arbitrarySteps
+                    .computeIfAbsent(name, _ -> successorsOf(state, name))
+                    .anyMatch(next -> {
+                        var _ = condition.apply(state, next);
+                        return Terms.FALSE;
+                    });
+        }
+    }
+
+    /// Like [#anySuccessor], but true only if the real code has such a step, whatever order its collections have.
+    Term anyCertainSuccessor(
+            SymbolicState state, String stepName, Function<SymbolicState, Term> condition) {
+        return translateStep(state, stepName, Certainty.CERTAIN, condition);
     }
 
     private Term translateStep(
-            SymbolicState state, String stepName, Function<SymbolicState, Term> condition) {
+            SymbolicState state,
+            String stepName,
+            Certainty certainty,
+            Function<SymbolicState, Term> condition) {
         var environmentStep = EnvironmentSteps.of(this).get(stepName);
         if (environmentStep != null) {
             return environmentStep
@@ -220,13 +256,15 @@ public final class TransitionSystem {
                                 domains.actionsOf(type, state.shared())
                                         .flatMap(action ->
                                                 type.isOfNoHost()
-                                                        ? globalSteps(type, action, state)
-                                                        : hostSteps(type, action, state))
+                                                        ? globalSteps(
+                                                                type, action, state, certainty)
+                                                        : hostSteps(type, action, state, certainty))
                                         .anyMatch(successor ->
                                                 condition.apply(SymbolicState.of(successor))));
     }
 
-    private SymbolicCollection globalSteps(ActionType type, Value action, SymbolicState state) {
+    private SymbolicCollection globalSteps(
+            ActionType type, Value action, SymbolicState state, Certainty certainty) {
         var outcome =
                 type.other()
                         .map(stateClass ->
@@ -240,7 +278,7 @@ public final class TransitionSystem {
                                                 state.hostsOf(layout.role(stateClass)))))
                         .orElseGet(() ->
                                 evaluator.call(action, SharedAction.class, "step", state.shared()));
-        return movesOf(outcome, state.shared())
+        return Outcomes.movesOf(outcome, state.shared(), certainty)
                 .map(move -> {
                     if (layout.initialGhost().isPresent()
                             || !move.field(1).elements().isEmpty().isTrue()
@@ -253,7 +291,8 @@ public final class TransitionSystem {
                 });
     }
 
-    private SymbolicCollection hostSteps(ActionType type, Value action, SymbolicState state) {
+    private SymbolicCollection hostSteps(
+            ActionType type, Value action, SymbolicState state, Certainty certainty) {
         var role = layout.role(type.state());
         var actionInterface = hostActionInterfaceOf(type);
         return state.hostsOf(role)
@@ -280,12 +319,13 @@ public final class TransitionSystem {
                                                         context);
                                 var receivedPacket =
                                         actionInterface == Receive.class ? input : Marker.UNDEFINED;
-                                return movesOf(outcome, hostState)
+                                return Outcomes.movesOf(outcome, hostState, certainty)
                                         .map(move -> {
                                             var movedState =
                                                     state.withHostState(
                                                                     role,
                                                                     Role.indexOf(hostId),
+                                                                    hostState,
                                                                     move.field(0))
                                                             .withShared(
                                                                     sharedAfter(type, move, state));
@@ -312,8 +352,7 @@ public final class TransitionSystem {
                         .toList();
         if (interfaces.size() != 1 || type.other().isPresent()) {
             throw new UnsupportedConstructException(
-                    "the kind of the action " + type.name(),
-                    "Let the hosts exchange messages instead.");
+                    "the kind of the action " + type.name(), "Only check can explore it.");
         }
         return interfaces.getFirst();
     }
@@ -340,15 +379,6 @@ public final class TransitionSystem {
         return SymbolicCollection.of(Value.composite(Inbox.class, hostId, readPackets.evaluated()));
     }
 
-    private static SymbolicCollection movesOf(Value outcome, Value currentState) {
-        return Choices.alternativesOf(outcome)
-                .filter(alternative -> Terms.truth(alternative != Marker.SKIP))
-                .map(alternative ->
-                        alternative == Marker.STAY
-                                ? ModellingMethods.moveTo(currentState)
-                                : alternative);
-    }
-
     private static boolean writes(Value move) {
         return !((OptionalValue) move.field(2)).isPresent().isFalse();
     }
@@ -373,11 +403,9 @@ public final class TransitionSystem {
             Value hostId,
             Value receivedPacket,
             SymbolicCollection sends) {
-        var sentPackets =
-                sends.map(send ->
-                        Value.composite(Packet.class, hostId, send.field(0), send.field(1)));
+        var sentPackets = SymbolicNetwork.sentBy(hostId, sends);
         messageClasses.register(sentPackets);
-        Failures.failIf(Terms.not(sends.allMatch(send -> layout.hosts().contains(send.field(0)))));
+        SymbolicNetwork.requireDestinations(sentPackets, layout);
         var received =
                 new OptionalValue(Terms.truth(receivedPacket != Marker.UNDEFINED), receivedPacket);
         var step = Value.composite(Ghost.HostStep.class, hostId, action, received, sentPackets);

@@ -5,6 +5,7 @@ import com.google.common.primitives.Ints;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.system.Property;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.system.SymbolicModel;
 import dev.ironwright.invariants.prover.system.SymbolicState;
@@ -21,14 +22,20 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// Turns the solver's models into states, and replays them in the compiled model.
 ///
 /// @param state the symbolic state that the models describe
-/// @param claims the claims of the proof, whose state invariants hold in that state
+/// @param claims the claims of the proof
+/// @param premises the invariants that hold in that state
 public record CounterexampleReader(
-        SymbolicModel model, ModelSizes sizes, SymbolicState state, List<SymbolicClaim> claims) {
+        SymbolicModel model,
+        ModelSizes sizes,
+        SymbolicState state,
+        List<SymbolicClaim> claims,
+        Set<Property> premises) {
     private static final int MAX_HOSTS = 64;
 
     /// Returns the instance with the bounds of a model, unless it is invalid or too large.
@@ -60,12 +67,22 @@ public record CounterexampleReader(
         try {
             var sampler = new StateSampler(withOnlyAction(size.instance(), stepName), 0, 0);
             var start = new Trace(sampler.normalize(stateOf(solution)), List.of());
+            var falseClaims =
+                    Values.filter(
+                            claims,
+                            it -> it.isStateInvariant() && !sampler.satisfies(it.type(), start));
+            boolean premisesHold = Collections.disjoint(falseClaims, premises);
+            var hiddenLemmas =
+                    Values.filter(
+                            falseClaims,
+                            it -> premisesHold && !claimName.equals(Optional.of(it.name())));
             var unconfirmed =
-                    new SolverCounterexample(size, start, Optional.empty(), Optional.empty());
-            boolean premisesHold =
-                    claims.stream()
-                            .filter(SymbolicClaim::isStateInvariant)
-                            .allMatch(claim -> sampler.satisfies(claim.type(), start));
+                    new SolverCounterexample(
+                            size,
+                            start,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Values.map(hiddenLemmas, SymbolicClaim::name));
             return Optional.of(
                     premisesHold
                             ? confirm(unconfirmed, sampler, stepName, claimName)
@@ -95,6 +112,13 @@ public record CounterexampleReader(
         var claim = claimName.flatMap(sizes.model()::claim);
         var trace = candidate.trace();
         try {
+            if (!model.system().stepNames().contains(stepName)) {
+                // An implication fails in the state itself.
+                return candidate.confirmedBy(
+                        trace,
+                        sampler.violationOrThrow(claim.orElseThrow(), trace),
+                        Optional.empty());
+            }
             for (var transition : sampler.transitionsOrThrow(trace.initial())) {
                 if (claim.isPresent() && transition.stepName().equals(stepName)) {
                     trace =
@@ -106,15 +130,13 @@ public record CounterexampleReader(
                                                     transition.successor().get()));
                     var violation = sampler.violationOrThrow(claim.get(), trace);
                     if (violation.isPresent()) {
-                        return new SolverCounterexample(
-                                candidate.size(), trace, violation, Optional.empty());
+                        return candidate.confirmedBy(trace, violation, Optional.empty());
                     }
                 }
             }
             return candidate;
         } catch (MistakeException e) {
-            return new SolverCounterexample(
-                    candidate.size(), trace, Optional.empty(), Optional.of(e.mistake()));
+            return candidate.confirmedBy(trace, Optional.empty(), Optional.of(e.mistake()));
         }
     }
 
@@ -122,15 +144,18 @@ public record CounterexampleReader(
         var decoder = new ValueDecoder(solution);
         var hosts = new ArrayList<At<?>>();
         for (var role : model.system().layout().roles()) {
-            decoder.elementsOf(state.hostsOf(role))
-                    .forEach(host -> hosts.add((At<?>) decoder.decode(host)));
+            hosts.addAll(decoder.map(state.hostsOf(role), host -> (At<?>) decoder.decode(host)));
         }
         var packets = new ArrayList<Packet<?>>();
         for (var messageClass : model.system().messageClasses()) {
-            for (var packet : decoder.elementsOf(state.packetsOf(messageClass))) {
-                int copies = Ints.checkedCast(solution.evaluate(state.copiesOf(packet)));
-                packets.addAll(Collections.nCopies(copies, (Packet<?>) decoder.decode(packet)));
-            }
+            Function<Value, List<Packet<?>>> copies =
+                    packet ->
+                            Collections.nCopies(
+                                    Ints.checkedCast(solution.evaluate(state.copiesOf(packet))),
+                                    (Packet<?>) decoder.decode(packet));
+            decoder.map(state.packetsOf(messageClass), copies).stream()
+                    .distinct()
+                    .forEach(packets::addAll);
         }
         Function<Value, Optional<Object>> variables =
                 value ->

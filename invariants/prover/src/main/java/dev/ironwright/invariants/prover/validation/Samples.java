@@ -1,7 +1,8 @@
 package dev.ironwright.invariants.prover.validation;
 
+import com.google.common.collect.Lists;
+
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.prover.library.Library;
 import dev.ironwright.invariants.prover.logic.Aggregates;
 import dev.ironwright.invariants.prover.logic.Interpretation;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
@@ -24,11 +25,16 @@ public final class Samples {
     private static final int SMALL_WALK_COUNT = 6;
     private static final int LARGE_WALK_COUNT = 2;
     private static final int WALK_LENGTH = 50;
+    private static final int STATES_PER_GUESS = 500;
+
+    /// The number of small sizes above which they share the work, as in a model with many bounds.
+    private static final int FULLY_SAMPLED_SIZES = 12;
 
     /// The sampler for one size.
     record SampledSize(ModelSizes.SizedInstance size, StateSampler sampler, boolean isLarge) {}
 
     private final TransitionSystem system;
+    private final int smallSizeCount;
     private final List<SampledSize> sampledSizes = new ArrayList<>();
     private final List<Interpretation> reachedStates = new ArrayList<>();
 
@@ -37,8 +43,11 @@ public final class Samples {
     /// Takes random walks at each size.
     public Samples(TransitionSystem system, ModelSizes sizes) {
         this.system = system;
-        sizes.small().forEach(size -> sample(size, false, reachedStates));
-        sizes.minimal().forEach(size -> sample(size, false, minimalStates));
+        var small = sizes.small();
+        var minimal = sizes.minimal();
+        smallSizeCount = small.size() + minimal.size();
+        small.forEach(size -> sample(size, false, reachedStates));
+        minimal.forEach(size -> sample(size, false, minimalStates));
         sizes.large().forEach(size -> sample(size, true, reachedStates));
     }
 
@@ -49,7 +58,7 @@ public final class Samples {
             sampler =
                     new StateSampler(
                             size.instance(),
-                            isLarge ? LARGE_WALK_COUNT : SMALL_WALK_COUNT,
+                            isLarge ? LARGE_WALK_COUNT : shareOf(SMALL_WALK_COUNT),
                             WALK_LENGTH);
         } catch (MistakeException e) {
             if (sampledSizes.isEmpty()) {
@@ -62,7 +71,14 @@ public final class Samples {
         sampler.reachedStates().stream()
                 .distinct()
                 .forEach(state ->
-                        states.add(interpret(sampledSize, new Aggregates(), Map.of("", state))));
+                        states.add(
+                                interpret(sampledSize, new Aggregates(), Map.of("", state))
+                                        .interpretation()));
+    }
+
+    /// Returns how many of so many walks or states each small size gets.
+    int shareOf(int count) {
+        return Math.clamp((long) count * FULLY_SAMPLED_SIZES / smallSizeCount, 1, count);
     }
 
     List<SampledSize> sampledSizes() {
@@ -80,9 +96,22 @@ public final class Samples {
         return allSatisfy(reachedStates, invariant);
     }
 
-    /// Returns true if a guess holds in all reached states, so that validation can rely on it.
-    public boolean support(GuessedInvariant guess) {
-        return allSatisfy(Values.concat(minimalStates, reachedStates), guess);
+    /// Returns the guesses of a group that are worth an attempt. A role must hold in all reached
+    /// states, because validation relies on it.
+    public List<GuessedInvariant> plausible(List<GuessedInvariant> guesses) {
+        var states = Values.concat(minimalStates, reachedStates);
+        return Values.filter(
+                guesses,
+                it ->
+                        allSatisfy(
+                                it.role().isPresent() ? states : thinned(states, STATES_PER_GUESS),
+                                it));
+    }
+
+    /// Returns at most `count` evenly spaced elements.
+    static <T> List<T> thinned(List<T> list, int count) {
+        int stride = Math.max(1, Math.ceilDiv(list.size(), count));
+        return Values.map(Lists.partition(list, stride), List::getLast);
     }
 
     private boolean allSatisfy(List<Interpretation> states, Property invariant) {
@@ -95,16 +124,17 @@ public final class Samples {
     }
 
     /// Returns the interpretation in which the functions with each prefix describe a state.
-    Interpretation interpret(
+    RealCalls interpret(
             SampledSize sampledSize,
             Aggregates aggregates,
             Map<String, GlobalState> statesByPrefix) {
-        var encoder = new StateEncoder(new Interpretation(aggregates, Library.computedFunctions()));
+        var calls = new RealCalls(aggregates);
+        var encoder = calls.encoder();
         encoder.encodeBounds(
                 sampledSize.size.instance().bounds().getClass(), sampledSize.size.boundValues());
         new TreeMap<>(statesByPrefix)
                 .forEach((prefix, state) ->
                         encoder.encodeState(prefix, state, system.sharedClass().isPresent()));
-        return encoder.interpretation();
+        return calls;
     }
 }

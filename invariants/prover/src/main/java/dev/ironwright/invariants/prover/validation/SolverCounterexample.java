@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.model.Mistake;
 
+import java.util.List;
 import java.util.Optional;
 
 /// The solver's counterexample to an obligation, as a state of the compiled model.
@@ -12,11 +13,19 @@ import java.util.Optional;
 ///     if the compiled model has one
 /// @param violatedClaim the instance of the claim that is false in the compiled model
 /// @param error the error of the step or the claim in the compiled model
+/// @param hiddenLemmas the invariants that exclude the state, but that the claim's `@Proof` omits
 public record SolverCounterexample(
         ModelSizes.SizedInstance size,
         Trace trace,
         Optional<Claim> violatedClaim,
-        Optional<Mistake> error) {
+        Optional<Mistake> error,
+        List<String> hiddenLemmas) {
+
+    SolverCounterexample confirmedBy(
+            Trace newTrace, Optional<Claim> claim, Optional<Mistake> newError) {
+        return new SolverCounterexample(size, newTrace, claim, newError, hiddenLemmas);
+    }
+
     /// Returns true if the compiled model fails as the solver predicts, from a state in which the
     /// compiled invariants hold.
     public boolean isConfirmed() {

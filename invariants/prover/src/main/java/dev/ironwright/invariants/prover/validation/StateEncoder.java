@@ -1,7 +1,10 @@
 package dev.ironwright.invariants.prover.validation;
 
+import com.google.common.collect.Iterables;
+
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.value.OpaqueTypes;
 import dev.ironwright.invariants.prover.value.SealedTypes;
 import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.Translation;
@@ -22,7 +25,9 @@ import java.util.function.BiConsumer;
 
 /// Gives the uninterpreted functions of `UnknownValues` the values that they have in a concrete
 /// state.
-record StateEncoder(Interpretation interpretation) {
+///
+/// @param contentIds the number of each collection or sealed value that is part of a row
+record StateEncoder(Interpretation interpretation, Map<Object, Long> contentIds) {
 
     /// Receives a collection, a map or a value of a sealed type that is part of a value.
     @FunctionalInterface
@@ -57,9 +62,14 @@ record StateEncoder(Interpretation interpretation) {
         state.ghost().ifPresent(ghost -> encodeRoot(prefix, List.of(), ghost));
         for (var packet : state.network()) {
             var messageClass = packet.message().getClass();
-            var row = new ArrayList<>(rowOf(HostId.class, packet.source()));
-            row.addAll(rowOf(HostId.class, packet.destination()));
-            row.addAll(rowOf(messageClass, packet.message()));
+            var row = new ArrayList<>(rowOf(HostId.class, "", packet.source()));
+            row.addAll(rowOf(HostId.class, "", packet.destination()));
+            row.addAll(
+                    rowOf(
+                            messageClass,
+                            StatePaths.field(
+                                    prefix + StatePaths.ofPackets(messageClass), "message"),
+                            packet.message()));
             interpretation
                     .tableOf(prefix + StatePaths.ofPackets(messageClass))
                     .merge(row, 1L, Long::sum);
@@ -72,7 +82,7 @@ record StateEncoder(Interpretation interpretation) {
         encode(valueClass, prefix + StatePaths.ofState(valueClass), indices, value);
     }
 
-    private void encode(Type type, String rootPath, List<Long> indices, @Nullable Object value) {
+    void encode(Type type, String rootPath, List<Long> indices, @Nullable Object value) {
         flatten(
                 type,
                 rootPath,
@@ -89,7 +99,7 @@ record StateEncoder(Interpretation interpretation) {
             case null -> {}
             case Map<?, ?> map ->
                     map.forEach((key, mappedValue) -> {
-                        var keyIndices = Values.concat(indices, rowOf(elementType, key));
+                        var keyIndices = Values.concat(indices, rowOf(elementType, path, key));
                         interpretation.tableOf(StatePaths.keys(path)).put(keyIndices, 1L);
                         encode(
                                 StatePaths.valueTypeOf(type),
@@ -101,7 +111,14 @@ record StateEncoder(Interpretation interpretation) {
                     set.forEach(element ->
                             interpretation
                                     .tableOf(path)
-                                    .put(Values.concat(indices, rowOf(elementType, element)), 1L));
+                                    .put(
+                                            Values.concat(
+                                                    indices,
+                                                    rowOf(
+                                                            elementType,
+                                                            StatePaths.element(path),
+                                                            element)),
+                                            1L));
             case Collection<?> list -> {
                 long position = 0;
                 for (var element : list) {
@@ -114,27 +131,29 @@ record StateEncoder(Interpretation interpretation) {
                 interpretation.tableOf(StatePaths.length(path)).put(indices, position);
             }
             default -> {
-                var variant =
-                        value instanceof Enum<?> constant
-                                ? constant.getDeclaringClass()
-                                : value.getClass();
-                long variantIndex =
-                        SealedTypes.variantsOf(StatePaths.rawClassOf(type)).indexOf(variant);
+                var variants = SealedTypes.variantsOf(StatePaths.rawClassOf(type));
+                var variant = Iterables.find(variants, it -> it.isInstance(value));
+                long variantIndex = variants.indexOf(variant);
                 interpretation.tableOf(StatePaths.variantIndex(path)).put(indices, variantIndex);
                 encode(variant, StatePaths.variant(path, variant), indices, value);
             }
         }
     }
 
-    private static List<Long> rowOf(Type type, Object value) {
+    private List<Long> rowOf(Type type, String rootPath, Object value) {
         var row = new ArrayList<Long>();
         flatten(
                 type,
-                "",
+                rootPath,
                 value,
                 (_, scalar) -> row.add(scalar),
-                (_, path, _) -> {
-                    throw new IllegalStateException("a row contains the collection " + path);
+                (contentType, path, content) -> {
+                    row.add(
+                            content == null
+                                    ? 0
+                                    : contentIds.computeIfAbsent(
+                                            content, _ -> contentIds.size() + 1L));
+                    encodeCollection(contentType, path, List.of(row.getLast()), content);
                 });
         return row;
     }
@@ -148,7 +167,9 @@ record StateEncoder(Interpretation interpretation) {
             BiConsumer<String, Long> scalarVisitor,
             CollectionVisitor collectionVisitor) {
         var valueClass = StatePaths.rawClassOf(type);
-        if (valueClass == Optional.class) {
+        if (OpaqueTypes.isOpaque(valueClass)) {
+            scalarVisitor.accept(path, value == null ? 0 : Translation.idOf(value));
+        } else if (valueClass == Optional.class) {
             var content = value instanceof Optional<?> optional ? optional.orElse(null) : null;
             scalarVisitor.accept(StatePaths.presence(path), content == null ? 0L : 1L);
             flatten(

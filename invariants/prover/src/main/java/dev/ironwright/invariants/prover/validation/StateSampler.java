@@ -19,6 +19,7 @@ import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
@@ -48,6 +49,8 @@ import java.util.stream.Stream;
 final class StateSampler {
     private static final Set<Mistake.Kind> STEP_FAILURES =
             Set.of(Mistake.Kind.STEP_THREW, Mistake.Kind.NO_SUCH_HOST);
+
+    private static final int CHOOSING_HOSTS = 3;
 
     /// A step, whose resulting state is decoded on demand.
     record Transition(Step step, Supplier<GlobalState> successor) {
@@ -100,7 +103,8 @@ final class StateSampler {
                                         || assumption instanceof AssumedBound));
         var relaxedSetup =
                 new Setup(
-                        setup.roles(),
+                        Values.<Setup.Role<?>, Setup.Role<?>>map(
+                                setup.roles(), StateSampler::withFewInitialStates),
                         network,
                         setup.shared(),
                         setup.ghost(),
@@ -113,6 +117,21 @@ final class StateSampler {
                 instance.hosts(),
                 instance.actions(),
                 instance.domains());
+    }
+
+    /// Lets only the first hosts choose, because the number of initial states grows exponentially.
+    private static <H> Setup.Role<H> withFewInitialStates(Setup.Role<H> role) {
+        return new Setup.Role<>(
+                role.state(),
+                role.hosts(),
+                at -> {
+                    var outcome = role.start().apply(at);
+                    return at.index() >= CHOOSING_HOSTS
+                                    && outcome instanceof Outcome.OneOf<H>(var moves)
+                                    && !moves.isEmpty()
+                            ? moves.get(at.index() % moves.size())
+                            : outcome;
+                });
     }
 
     private static Assumption withoutPartitions(Assumption assumption) {
@@ -145,7 +164,7 @@ final class StateSampler {
                         state.hosts(),
                         state.network(),
                         state.shared().or(initial::shared),
-                        state.ghost(),
+                        state.ghost().or(initial::ghost),
                         initial.environment());
         return codec.decode(codec.encode(completed));
     }

@@ -4,10 +4,11 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.prover.logic.AggregateAxioms;
 import dev.ironwright.invariants.prover.logic.Aggregates;
-import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.logic.ModuloAxioms;
 import dev.ironwright.invariants.prover.logic.SmtLib;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.system.Successors;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.system.SymbolicModel;
 import dev.ironwright.invariants.prover.system.SymbolicState;
@@ -20,6 +21,8 @@ import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Values;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +34,7 @@ import java.util.function.Supplier;
 public final class TranslationValidator {
     private static final int SMALL_SAMPLE_COUNT = 24;
     private static final int LARGE_SAMPLE_COUNT = 6;
-    private static final int AXIOM_CHECK_INTERVAL = 8;
+    private static final int AXIOM_CHECK_COUNT = 8;
 
     /// The most successors of one action for which a whole obligation is compared.
     private static final int MAX_OBLIGATION_SUCCESSORS = 30;
@@ -44,6 +47,7 @@ public final class TranslationValidator {
     private final SymbolicState next;
     private final Aggregates aggregates = new Aggregates();
     private final Map<String, Formula> formulasByName = new LinkedHashMap<>();
+    private final Map<String, Successors> successorsByStep = new HashMap<>();
     private int comparisonCount;
 
     /// A translated formula.
@@ -71,11 +75,14 @@ public final class TranslationValidator {
     ///
     /// @throws IllegalStateException if a formula disagrees with the compiled model
     public int validate() {
+        var smallComparisons = new ArrayList<Comparison>();
         for (var size : samples.sampledSizes()) {
             var sampler = size.sampler();
             var initialState = sampler.reachedStates().getFirst();
             new Comparison(size, initialState, initialState).compareInitialState();
-            for (int i = 0; i < (size.isLarge() ? LARGE_SAMPLE_COUNT : SMALL_SAMPLE_COUNT); i++) {
+            for (int i = 0;
+                    i < (size.isLarge() ? LARGE_SAMPLE_COUNT : samples.shareOf(SMALL_SAMPLE_COUNT));
+                    i++) {
                 var state = i == 0 ? initialState : sampler.mixedState();
                 var comparison = new Comparison(size, state, state);
                 try {
@@ -84,12 +91,27 @@ public final class TranslationValidator {
                 } catch (StateSampler.OverflowException _) {
                     continue;
                 }
-                if (!size.isLarge() && i % AXIOM_CHECK_INTERVAL == AXIOM_CHECK_INTERVAL - 1) {
-                    comparison.checkAxioms();
+                if (!size.isLarge()) {
+                    smallComparisons.add(comparison);
                 }
             }
         }
+        var formulas = formulasByName.values().stream().map(Formula::term).toList();
+        var axioms =
+                Values.concat(
+                        AggregateAxioms.of(
+                                aggregates,
+                                formulas,
+                                model.universes(),
+                                AggregateAxioms.Selection.ALL),
+                        ModuloAxioms.of(formulas));
+        Samples.thinned(smallComparisons, AXIOM_CHECK_COUNT).forEach(it -> it.checkAxioms(axioms));
         return comparisonCount;
+    }
+
+    private Successors successorsOf(String stepName) {
+        return successorsByStep.computeIfAbsent(
+                stepName, _ -> system.successorsOf(current, stepName));
     }
 
     /// Translates a formula once. Sets alternate between those of goals and of premises.
@@ -111,13 +133,13 @@ public final class TranslationValidator {
         private final SampledSize size;
         private final GlobalState state;
         private final GlobalState nextState;
-        private final Interpretation interpretation;
+        private final RealCalls calls;
 
         Comparison(SampledSize size, GlobalState state, GlobalState nextState) {
             this.size = size;
             this.state = state;
             this.nextState = nextState;
-            interpretation =
+            calls =
                     samples.interpret(
                             size,
                             aggregates,
@@ -127,11 +149,7 @@ public final class TranslationValidator {
         /// The first comparison also shows that the assumptions are satisfiable.
         void compareInitialState() {
             requireTrue("the assumptions hold", () -> Terms.and(model.assumptions()));
-            requireTrue(
-                    "the state is initial",
-                    () ->
-                            system.anyInitialState(
-                                    initialState -> system.areEqual(initialState, current)));
+            requireTrue("the state is initial", () -> system.isInitial(current));
             for (var claim : claims) {
                 if (claim.type().is(Refinement.class)) {
                     compareClaim(
@@ -163,6 +181,9 @@ public final class TranslationValidator {
         void compareSteps() {
             var transitions = size.sampler().transitionsFrom(state);
             if (transitions.isEmpty()) {
+                if (!system.opaqueNames().isEmpty()) {
+                    return; // It is assumed not to throw, but may do so in an unreachable state.
+                }
                 requireTrue(
                         "a step fails",
                         () ->
@@ -187,7 +208,7 @@ public final class TranslationValidator {
                         stepName + " is enabled",
                         !stepTransitions.isEmpty(),
                         true,
-                        () -> system.anySuccessor(current, stepName, _ -> Terms.TRUE));
+                        () -> successorsOf(stepName).anyMatch(_ -> Terms.TRUE));
                 if (!stepTransitions.isEmpty()) {
                     var transition = size.sampler().choose(stepTransitions);
                     new Comparison(size, state, transition.successor().get())
@@ -205,10 +226,8 @@ public final class TranslationValidator {
             requireTrue(
                     stepName + " leads to the next state",
                     () ->
-                            system.anySuccessor(
-                                    current,
-                                    stepName,
-                                    successor -> system.areEqual(successor, next)));
+                            successorsOf(stepName)
+                                    .anyMatch(successor -> system.areEqual(successor, next)));
             for (var claim : claims) {
                 if (!claim.isStateInvariant()) {
                     compareClaim(
@@ -231,10 +250,8 @@ public final class TranslationValidator {
                     isViolated,
                     true,
                     () ->
-                            system.anySuccessor(
-                                    current,
-                                    stepName,
-                                    successor ->
+                            successorsOf(stepName)
+                                    .anyMatch(successor ->
                                             Terms.not(claim.holdsForStep(current, successor))));
         }
 
@@ -244,14 +261,8 @@ public final class TranslationValidator {
                     List.of(new Trace.Transition(transition.step(), transition.successor().get())));
         }
 
-        void checkAxioms() {
-            var formulas = formulasByName.values().stream().map(Formula::term).toList();
-            for (var axiom :
-                    AggregateAxioms.of(
-                            aggregates,
-                            formulas,
-                            model.universes(),
-                            AggregateAxioms.Selection.ALL)) {
+        void checkAxioms(List<Term> axioms) {
+            for (var axiom : axioms) {
                 if (!evaluate(axiom)) {
                     throw mismatch("the axiom " + SmtLib.canonicalText(axiom), true);
                 }
@@ -285,7 +296,10 @@ public final class TranslationValidator {
                                                                                     translation))
                                                             .term)
                                             == javaValue);
-            if (!isKnownImprecision) {
+            // A claim is false if opaque code in it throws, which the proof assumes not to happen.
+            boolean breaksAssumption =
+                    calls.hasThrown() && claims.stream().anyMatch(it -> name.contains(it.name()));
+            if (!isKnownImprecision && !breaksAssumption) {
                 Translation.nullEscape()
                         .ifPresent(explanation -> {
                             throw explanation;
@@ -297,7 +311,7 @@ public final class TranslationValidator {
         private boolean evaluate(Term formula) {
             Translation.checkDeadline();
             comparisonCount++;
-            return interpretation.satisfies(formula);
+            return calls.interpretation().satisfies(formula);
         }
 
         private IllegalStateException mismatch(String subject, boolean javaValue) {

@@ -6,6 +6,7 @@ import com.google.common.primitives.Ints;
 import dev.ironwright.invariants.prover.logic.Interpretation;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.OpaqueTypes;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.Translation;
@@ -18,87 +19,88 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /// Gives the Java value that a symbolic value has in an interpretation. Its methods throw
 /// [IllegalArgumentException] if there is none, for example because a constructor rejects it.
 record ValueDecoder(Interpretation interpretation) {
-    private static final int MAX_LIST_LENGTH = 100;
+    private static final int MAX_LIST_LENGTH = 1000;
+
+    /// An expression for elements of a collection, with the variables on which it depends.
+    private record Element(Value value, List<Term> variables) {}
 
     Object decode(Value value) {
-        return toJava(literalOf(value));
-    }
-
-    /// Replaces the terms of a value by literals, apart from those in its collections.
-    private Value literalOf(Value value) {
-        return withScalars(value, interpretation::evaluate);
-    }
-
-    /// Replaces the terms in the order of [Equality#tupleOf].
-    private Value withScalars(Value value, ToLongFunction<Term> scalars) {
         return switch (value) {
-            case Value.Scalar(var term, var type) -> new Value.Scalar(literal(term, scalars), type);
-            case Value.Composite(var type, var fields) ->
-                    new Value.Composite(
-                            type, fields.stream().map(it -> withScalars(it, scalars)).toList());
-            case Value.OptionalValue(var isPresent, var content) ->
-                    new Value.OptionalValue(
-                            literal(isPresent, scalars), withScalars(content, scalars));
-            case Value.Choice(var condition, var ifTrue, var ifFalse) ->
-                    withScalars(interpretation.satisfies(condition) ? ifTrue : ifFalse, scalars);
-            default -> value;
-        };
-    }
-
-    private static Term literal(Term term, ToLongFunction<Term> scalars) {
-        long number = scalars.applyAsLong(term);
-        return term.isBoolean() ? Terms.truth(number != 0) : Term.number(number);
-    }
-
-    /// Returns the elements of a collection of an arbitrary state, with literals as their terms.
-    List<Value> elementsOf(SymbolicCollection collection) {
-        if (collection.isOrdered()) {
-            long length = interpretation.evaluate(collection.size());
-            Preconditions.checkArgument(length <= MAX_LIST_LENGTH, "the list is too long");
-            return LongStream.range(0, length)
-                    .mapToObj(i -> literalOf(collection.elementAt(Term.number(i))))
-                    .toList();
-        }
-        var shapes = new ArrayList<Value>();
-        collection.forEachSymbolicElement(shapes::add);
-        return interpretation.tuplesOf(collection.tuples()).stream()
-                .map(List::iterator)
-                .map(tuple -> withScalars(shapes.getFirst(), _ -> tuple.next()))
-                .toList();
-    }
-
-    private Object toJava(Value literal) {
-        return switch (literal) {
             case Value.Scalar(var term, var type) ->
-                    term.isBoolean() ? term.isTrue() : scalarOf(term.value(), type);
+                    term.isBoolean()
+                            ? interpretation.satisfies(term)
+                            : scalarOf(interpretation.evaluate(term), type);
             case Value.Composite(var type, var fields) ->
-                    Records.construct(type, fields.stream().map(this::toJava).toArray());
+                    Records.construct(type, fields.stream().map(this::decode).toArray());
             case Value.OptionalValue(var isPresent, var content) ->
-                    isPresent.isTrue() ? Optional.of(toJava(content)) : Optional.empty();
+                    interpretation.satisfies(isPresent)
+                            ? Optional.of(decode(content))
+                            : Optional.empty();
+            case Value.Choice(var condition, var ifTrue, var ifFalse) ->
+                    decode(interpretation.satisfies(condition) ? ifTrue : ifFalse);
             case SymbolicCollection collection -> {
-                var elements = Values.map(elementsOf(collection), this::toJava);
+                var elements = map(collection, this::decode);
                 yield collection.isSet() ? Values.union(Set.of(), elements) : elements;
             }
             case SymbolicMap map -> {
                 var entries = Map.of();
-                for (var key : elementsOf(map.keys())) {
-                    entries = Values.put(entries, toJava(key), decode(map.valueAt(key)));
+                for (var entry :
+                        map(map.keys(), key -> Map.entry(decode(key), decode(map.valueAt(key))))) {
+                    entries = Values.put(entries, entry.getKey(), entry.getValue());
                 }
                 yield entries;
             }
-            default -> throw new IllegalStateException("a state contains " + literal);
+            default -> throw new IllegalArgumentException("not a value: " + value);
         };
+    }
+
+    /// Reads each element, which can be evaluated only during that call. If the order is unknown, an
+    /// element may be read more than once.
+    <T> List<T> map(SymbolicCollection collection, Function<Value, T> reader) {
+        if (collection.isOrdered()) {
+            long length = interpretation.evaluate(collection.size());
+            Preconditions.checkArgument(length <= MAX_LIST_LENGTH, "the list is too long");
+            return LongStream.range(0, length)
+                    .mapToObj(i -> reader.apply(collection.elementAt(Term.number(i))))
+                    .toList();
+        }
+        int outerCount = Translation.boundVariables().size();
+        var elements = new ArrayList<Element>();
+        var body =
+                collection.anyMatch(value -> {
+                    var variables = Translation.boundVariables().stream().skip(outerCount).toList();
+                    elements.add(new Element(value, variables));
+                    return Terms.yieldTuple(
+                            Values.prepend(Term.number(elements.size() - 1), variables));
+                });
+        var results = new ArrayList<T>();
+        for (var tuple : interpretation.tuplesOf(body)) {
+            var element = elements.get(Ints.checkedCast(tuple.getFirst()));
+            results.add(
+                    with(element.variables, Values.tail(tuple), () -> reader.apply(element.value)));
+        }
+        return List.copyOf(results);
+    }
+
+    /// Runs a task that decodes values in which these variables occur.
+    <T> T with(List<Term> variables, List<Long> values, Supplier<T> task) {
+        return Translation.binding(variables, () -> interpretation.with(variables, values, task));
     }
 
     private static Object scalarOf(long number, Class<?> type) {
         if (type == String.class) {
             return Translation.stringOf(number).orElse("text" + number);
+        }
+        if (OpaqueTypes.isOpaque(type)) {
+            return Translation.opaqueValueOf(type, number)
+                    .orElseThrow(() -> new IllegalArgumentException("no known value"));
         }
         if (type.isEnum()) {
             var constants = type.getEnumConstants();

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.prover.value;
 
+import com.google.common.collect.Iterables;
+
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Value.AnyOf;
@@ -9,8 +11,11 @@ import dev.ironwright.invariants.prover.value.Value.Marker;
 import dev.ironwright.invariants.prover.value.Value.OptionalValue;
 import dev.ironwright.invariants.prover.value.Value.Scalar;
 import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Values;
 
 import java.util.HashSet;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -126,11 +131,57 @@ public final class Choices {
         var firstCandidate = distinctCandidates.iterator().next();
         boolean isConstant =
                 firstCandidate instanceof Marker
-                        || firstCandidate instanceof Scalar scalar && scalar.term().isLiteral();
+                        || firstCandidate instanceof Scalar scalar
+                                && scalar.term().dependsOnlyOn(Translation.boundVariables());
         if (isConstant && distinctCandidates.size() == 1) {
             return firstCandidate;
         }
         Translation.noteApproximation();
         return new AnyOf(candidates);
+    }
+
+    /// Returns true for a value that is known only to be one of several.
+    public static boolean dependsOnOrder(Value value) {
+        return switch (value) {
+            case AnyOf _ -> true;
+            case Choice choice ->
+                    dependsOnOrder(choice.ifTrue()) || dependsOnOrder(choice.ifFalse());
+            case OptionalValue optional -> dependsOnOrder(optional.content());
+            default -> false;
+        };
+    }
+
+    /// Applies an operation to a value, once for each possibility if it depends on an order.
+    public static Value resolve(Value value, UnaryOperator<Value> operation) {
+        if (!dependsOnOrder(value)) {
+            return operation.apply(value);
+        }
+        if (value instanceof OptionalValue(var isPresent, var content)) {
+            return branch(
+                    isPresent,
+                    () ->
+                            resolve(
+                                    content,
+                                    it -> operation.apply(new OptionalValue(Terms.TRUE, it))),
+                    () -> operation.apply(OptionalValue.EMPTY));
+        }
+        return mapAlternatives(value, it -> resolve(it, operation));
+    }
+
+    /// Like [#resolve], for several values.
+    public static Value resolveAll(List<Value> values, Function<List<Value>, Value> operation) {
+        int index = Iterables.indexOf(values, Choices::dependsOnOrder);
+        return index < 0
+                ? operation.apply(values)
+                : resolve(
+                        values.get(index),
+                        it -> resolveAll(Values.replace(values, index, it), operation));
+    }
+
+    /// Returns the condition that a boolean is true for every order.
+    public static Term isCertain(Value truth) {
+        return dependsOnOrder(truth)
+                ? alternativesOf(truth).allMatch(Value::condition)
+                : truth.condition();
     }
 }

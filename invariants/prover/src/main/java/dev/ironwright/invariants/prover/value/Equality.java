@@ -7,6 +7,7 @@ import dev.ironwright.invariants.prover.value.Value.Composite;
 import dev.ironwright.invariants.prover.value.Value.Marker;
 import dev.ironwright.invariants.prover.value.Value.OptionalValue;
 import dev.ironwright.invariants.prover.value.Value.Scalar;
+import dev.ironwright.protocols.Values;
 
 import java.util.List;
 import java.util.Map;
@@ -37,9 +38,9 @@ public final class Equality {
                     map.isEqualTo(secondMap);
             case Scalar scalar when second instanceof Scalar secondScalar ->
                     ofScalars(scalar, secondScalar);
-            case Scalar scalar when isEnumVariant(scalar) && second instanceof Composite ->
+            case Scalar scalar when mayBeVariant(scalar) && second instanceof Composite ->
                     Terms.FALSE;
-            case Composite _ when second instanceof Scalar scalar && isEnumVariant(scalar) ->
+            case Composite _ when second instanceof Scalar scalar && mayBeVariant(scalar) ->
                     Terms.FALSE;
             case OptionalValue(var isPresent, var content)
                     when second instanceof OptionalValue optional ->
@@ -64,9 +65,10 @@ public final class Equality {
         };
     }
 
-    /// Returns true for a constant of an enum that may share an interface with records.
-    private static boolean isEnumVariant(Scalar scalar) {
-        return scalar.type().isEnum() && scalar.type().getInterfaces().length > 0;
+    /// Returns true for an enum constant or an opaque value that may share an interface with records.
+    private static boolean mayBeVariant(Scalar scalar) {
+        return scalar.type().isEnum() && scalar.type().getInterfaces().length > 0
+                || OpaqueTypes.isOpaque(scalar.type());
     }
 
     private static Term ofChoice(Choice choice, Value value) {
@@ -84,6 +86,34 @@ public final class Equality {
                     "Convert both to the same type.");
         }
         return Terms.FALSE;
+    }
+
+    /// Returns true for a value that consists of scalars only.
+    public static boolean hasTuple(Value value) {
+        return switch (value) {
+            case Scalar _ -> true;
+            case Composite(var type, var fields) ->
+                    type.isRecord() && fields.stream().allMatch(Equality::hasTuple);
+            case OptionalValue optional -> hasTuple(optional.content());
+            default -> false;
+        };
+    }
+
+    /// Replaces the terms of a value by new variables, and lists them in the order of its tuple.
+    static Value withFreshScalars(Value value, List<Term> variables) {
+        return switch (value) {
+            case Scalar(var term, var type) -> {
+                variables.add(Term.freshVariable(term.isBoolean()));
+                yield new Scalar(variables.getLast(), type);
+            }
+            case Composite(var type, var fields) ->
+                    new Composite(type, Values.map(fields, it -> withFreshScalars(it, variables)));
+            case OptionalValue(var isPresent, var content) ->
+                    new OptionalValue(
+                            withFreshScalars(Value.of(isPresent), variables).term(),
+                            withFreshScalars(content, variables));
+            default -> throw value.unsupportedUse();
+        };
     }
 
     /// Returns the scalars of a value. Values of the same [#shapeOf] are equal exactly if their
@@ -110,7 +140,9 @@ public final class Equality {
                     throw value instanceof Value.AnyOf
                             ? value.unsupportedUse()
                             : new UnsupportedConstructException(
-                                    "counting values that contain collections or sealed types");
+                                    "counting values that contain collections or sealed types",
+                                    "Count a part that identifies them, such as the sender, with"
+                                            + " map and distinct.");
         };
     }
 

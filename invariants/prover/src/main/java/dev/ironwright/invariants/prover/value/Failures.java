@@ -145,7 +145,9 @@ public final class Failures {
         return Terms.exists(
                 variables,
                 guard,
-                inScope(body, innerFailure -> Terms.exists(variables, guard, innerFailure)));
+                inScope(
+                        () -> Translation.binding(variables, body),
+                        innerFailure -> Terms.exists(variables, guard, innerFailure)));
     }
 
     /// Returns the condition that a formula is true and that its evaluation does not throw.

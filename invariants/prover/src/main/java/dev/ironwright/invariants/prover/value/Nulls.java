@@ -18,6 +18,15 @@ public final class Nulls {
                 : Terms.truth(value == Marker.NULL);
     }
 
+    /// Evaluates the model's own test for null.
+    public static Term test(Value value) {
+        if (!mentionsNull(value) && UnknownCalls.mayHaveReturned(value)) {
+            throw new UnsupportedConstructException(
+                    "a test for null on the result of opaque code", "Return an Optional.");
+        }
+        return isNull(value);
+    }
+
     public static boolean mayBeNull(Value value) {
         return mentionsNull(value) && Failures.isPossible(isNull(value));
     }

@@ -9,7 +9,7 @@ public final class SealedTypes {
     private SealedTypes() {}
 
     public static boolean isSealedInterface(Class<?> type) {
-        return type.isInterface() && type.isSealed();
+        return type.isInterface() && type.isSealed() && !OpaqueTypes.isOpaque(type);
     }
 
     /// Returns the implementations of a sealed interface. A state identifies one by its index.

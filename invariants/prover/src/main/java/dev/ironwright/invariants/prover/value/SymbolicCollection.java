@@ -5,7 +5,6 @@ import dev.ironwright.invariants.prover.logic.Terms;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -118,7 +117,7 @@ public final class SymbolicCollection implements Value {
     /// Returns the set of the elements that a query tests.
     public static SymbolicCollection setOf(Query matchQuery) {
         return new SymbolicCollection(
-                true, matchQuery, condition -> Terms.size(tuplesOf(matchQuery, condition)), null);
+                true, matchQuery, condition -> Counting.distinctCount(matchQuery, condition), null);
     }
 
     /// Returns a list of unknown order.
@@ -127,7 +126,7 @@ public final class SymbolicCollection implements Value {
     }
 
     /// Returns `condition ? first : second`, for two sets or two lists.
-    static SymbolicCollection merge(
+    public static SymbolicCollection merge(
             Term condition, SymbolicCollection first, SymbolicCollection second) {
         return new SymbolicCollection(
                 first.isSet,
@@ -150,28 +149,9 @@ public final class SymbolicCollection implements Value {
                         : null);
     }
 
-    private static Term tuplesOf(Query matchQuery, Condition condition) {
-        var elementShapes = new HashSet<List<Class<?>>>();
-        var body =
-                matchQuery.evaluate(element -> {
-                    var isCounted = condition.test(element);
-                    if (isCounted.isFalse() || element == Marker.UNDEFINED) {
-                        return Terms.FALSE;
-                    }
-                    var tuple = Equality.tupleOf(element);
-                    elementShapes.add(Equality.shapeOf(element));
-                    return Terms.and(isCounted, Terms.yieldTuple(tuple));
-                });
-        if (elementShapes.size() > 1) {
-            throw new UnsupportedConstructException(
-                    "counting values of different classes", "Count each class separately.");
-        }
-        return body;
-    }
-
     /// Returns the body of an aggregate over the elements.
     public Term tuples() {
-        return tuplesOf(matchQuery, ALWAYS);
+        return Counting.tuplesOf(matchQuery, ALWAYS);
     }
 
     @Override
@@ -249,7 +229,7 @@ public final class SymbolicCollection implements Value {
     }
 
     public SymbolicCollection asList() {
-        return new SymbolicCollection(false, matchQuery, countQuery, elementAtIndex);
+        return isSet ? new SymbolicCollection(false, matchQuery, countQuery, elementAtIndex) : this;
     }
 
     /// Returns the set of the elements, which must be distinct.
@@ -332,10 +312,8 @@ public final class SymbolicCollection implements Value {
     public SymbolicCollection flatMap(Function<Value, SymbolicCollection> function) {
         return unorderedListOf(
                 condition -> anyMatch(element -> function.apply(element).anyMatch(condition)),
-                _ -> {
-                    throw new UnsupportedConstructException(
-                            "counting after flatMap", "Call distinct() before counting.");
-                });
+                condition ->
+                        Counting.sum(this, element -> function.apply(element).count(condition)));
     }
 
     /// Returns the list of these elements, followed by those of `suffix`.

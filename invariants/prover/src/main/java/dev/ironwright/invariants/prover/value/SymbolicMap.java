@@ -24,7 +24,7 @@ public record SymbolicMap(SymbolicCollection keys, UnaryOperator<Value> lookup) 
         if (value == Marker.UNDEFINED) {
             return EMPTY;
         }
-        throw value instanceof AnyOf
+        throw Choices.dependsOnOrder(value)
                 ? value.unsupportedUse()
                 : new UnsupportedConstructException("this value in place of a map");
     }
@@ -73,6 +73,10 @@ public record SymbolicMap(SymbolicCollection keys, UnaryOperator<Value> lookup) 
         return new SymbolicMap(
                 keys.concat(newEntries.keys).toSet(),
                 key -> newEntries.getOrDefault(key, valueAt(key)));
+    }
+
+    public SymbolicMap restrict(SymbolicCollection.Condition isRetained) {
+        return new SymbolicMap(keys.filter(isRetained).evaluated(), lookup);
     }
 
     public SymbolicMap remove(Value key) {

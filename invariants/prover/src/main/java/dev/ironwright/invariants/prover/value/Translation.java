@@ -1,8 +1,15 @@
 package dev.ironwright.invariants.prover.value;
 
-import java.util.ArrayList;
+import com.google.common.collect.BiMap;
+import com.google.common.collect.HashBiMap;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.protocols.Values;
+
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -12,11 +19,13 @@ import java.util.function.Supplier;
 public final class Translation {
     private static final ScopedValue<Translation> CURRENT = ScopedValue.newInstance();
 
-    private final List<String> strings = new ArrayList<>();
-    private final Set<Object> searchedLoops = new HashSet<>();
+    private final Map<Class<?>, BiMap<Object, Long>> idsByType = new HashMap<>();
+    private final UnknownCalls unknownCalls = new UnknownCalls();
+    private final Set<Object> approximatedCode = new HashSet<>();
     private final Failures failures = new Failures();
     private final Runnable deadlineCheck;
     private int approximationCount;
+    private List<Term> boundVariables = List.of();
     private Optional<UnsupportedConstructException> nullEscape = Optional.empty();
 
     private Translation(Runnable deadlineCheck) {
@@ -38,37 +47,66 @@ public final class Translation {
         return CURRENT.get().failures;
     }
 
-    /// Returns the number that represents a string.
-    public static long idOf(String text) {
-        var knownStrings = CURRENT.get().strings;
-        if (!knownStrings.contains(text)) {
-            knownStrings.add(text);
+    static UnknownCalls unknownCalls() {
+        return CURRENT.get().unknownCalls;
+    }
+
+    /// Returns the variables of the quantifiers around the code that is being evaluated.
+    public static List<Term> boundVariables() {
+        return CURRENT.get().boundVariables;
+    }
+
+    /// Evaluates code whose values may depend on further variables.
+    public static <T> T binding(List<Term> variables, Supplier<T> evaluation) {
+        var translation = CURRENT.get();
+        var outerVariables = translation.boundVariables;
+        translation.boundVariables = Values.concat(outerVariables, variables);
+        try {
+            return evaluation.get();
+        } finally {
+            translation.boundVariables = outerVariables;
         }
-        return knownStrings.indexOf(text);
+    }
+
+    private static BiMap<Object, Long> idsOf(Class<?> type) {
+        return CURRENT.get().idsByType.computeIfAbsent(type, _ -> HashBiMap.create());
+    }
+
+    /// Returns the number that represents a string or a value of an opaque type.
+    public static long idOf(Object value) {
+        var ids =
+                idsOf(
+                        value instanceof String
+                                ? String.class
+                                : OpaqueTypes.rootOf(value.getClass()));
+        return ids.computeIfAbsent(value, _ -> (long) ids.size());
     }
 
     /// Returns the string that a number represents, if any.
     public static Optional<String> stringOf(long id) {
-        var knownStrings = CURRENT.get().strings;
-        return 0 <= id && id < knownStrings.size()
-                ? Optional.of(knownStrings.get((int) id))
-                : Optional.empty();
+        return Optional.ofNullable((String) idsOf(String.class).inverse().get(id));
     }
 
-    /// Records that a loop with an early exit has been evaluated without unrolling, which
-    /// over-approximates its results and exceptions.
-    public static void noteSearchedLoop(Object loop) {
-        CURRENT.get().searchedLoops.add(loop);
+    /// Returns the opaque value that a number represents, or another one if it represents none.
+    public static Optional<Object> opaqueValueOf(Class<?> type, long id) {
+        var values = idsOf(type).inverse();
+        return Optional.ofNullable(values.get(Math.floorMod(id, Math.max(1L, values.size()))));
     }
 
-    /// Returns false for a loop that must stay approximate even where its length is known. A claim
+    /// Records that a loop with an early exit, or a call of `findFirst`, has been evaluated without
+    /// its order, which over-approximates its results and exceptions.
+    public static void noteUnordered(Object code) {
+        CURRENT.get().approximatedCode.add(code);
+    }
+
+    /// Returns false for code that must stay approximate even where the order is known. A claim
     /// could otherwise be proved in a weaker form than the one in which it is assumed.
-    public static boolean mayUnroll(Object loop) {
-        return !CURRENT.get().searchedLoops.contains(loop);
+    public static boolean mayUseOrder(Object code) {
+        return !CURRENT.get().approximatedCode.contains(code);
     }
 
     /// Records that "some element" has been substituted for one that Java determines by order.
-    static void noteApproximation() {
+    public static void noteApproximation() {
         CURRENT.get().approximationCount++;
     }
 

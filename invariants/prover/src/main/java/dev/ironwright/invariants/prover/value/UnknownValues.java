@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.prover.value;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.MapMaker;
 import com.google.common.primitives.Primitives;
 
 import dev.ironwright.invariants.prover.logic.Operator;
@@ -16,10 +18,12 @@ import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -29,6 +33,9 @@ import java.util.stream.IntStream;
 /// A scalar is a function of the host index and the enclosing list positions. A set is a relation
 /// with one more column for each scalar of its elements. A map is its set of keys, and values
 /// that are functions of a key's scalars. A sealed type has a value for each of its variants.
+///
+/// A collection or a sealed value inside a set or a message takes one column: a number, of which
+/// its content is a function. Equality compares the content.
 public final class UnknownValues {
     private static final Set<Class<?>> SCALAR_CLASSES =
             Set.of(Boolean.class, Integer.class, Long.class, String.class);
@@ -49,6 +56,9 @@ public final class UnknownValues {
     private final String prefix;
     private final Map<String, Role> rolesByPath;
     private final Consumer<Class<?>> recordCheck;
+
+    /// The row of each element that has no tuple, by identity.
+    private final Map<Value, List<Term>> rowsByElement = new MapMaker().weakKeys().makeMap();
 
     /// Creates a source of values.
     ///
@@ -85,12 +95,8 @@ public final class UnknownValues {
 
     private SymbolicCollection readSet(Type elementType, String path, List<Term> indices) {
         return rowsOf(
-                scalars ->
-                        build(
-                                elementType,
-                                StatePaths.element(path),
-                                scalars,
-                                UnknownValues::rejectCollection),
+                (scalars, collections) ->
+                        build(elementType, StatePaths.element(path), scalars, collections),
                 row -> Term.function(prefix + path, true, Values.concat(indices, row)));
     }
 
@@ -105,6 +111,11 @@ public final class UnknownValues {
             return readSet(elementType, path, indices);
         }
         if (valueClass == Map.class) {
+            build(
+                    elementType,
+                    StatePaths.element(StatePaths.keys(path)),
+                    UnknownValues::zero,
+                    UnknownValues::rejectInKey);
             return new SymbolicMap(
                     readSet(elementType, StatePaths.keys(path), indices),
                     key ->
@@ -119,9 +130,30 @@ public final class UnknownValues {
                         read(elementType, elementPath, Values.append(indices, position.term())));
     }
 
-    /// Returns the function that tells whether a packet, given as a tuple, is in the network, or
-    /// how many copies of it are.
-    public Term packetTable(Class<?> messageClass, boolean countsCopies, List<Term> packetTuple) {
+    /// Returns the number of copies of a packet, in a network that counts them.
+    public Term copiesOf(Class<?> messageClass, Value packet) {
+        var packets = packets(messageClass, true);
+        if (rowsByElement.containsKey(packet) || hasTuples(packets)) {
+            return packetTable(messageClass, true, rowOf(packet));
+        }
+        var equalPackets = packets.filter(it -> Equality.of(it, packet));
+        var counts = equalPackets.map(it -> Value.of(packetTable(messageClass, true, rowOf(it))));
+        return Terms.conditional(equalPackets.isEmpty(), Terms.ZERO, Terms.least(counts.tuples()));
+    }
+
+    private List<Term> rowOf(Value element) {
+        var row = rowsByElement.get(element);
+        return row != null ? row : Equality.tupleOf(element);
+    }
+
+    /// Returns true if all elements consist of scalars.
+    public static boolean hasTuples(SymbolicCollection elements) {
+        return Failures.ignored(() -> elements.allMatch(it -> Terms.truth(Equality.hasTuple(it))))
+                .isTrue();
+    }
+
+    /// Returns the function that tells whether a row is in the network, or how many copies of it are.
+    private Term packetTable(Class<?> messageClass, boolean countsCopies, List<Term> packetTuple) {
         return Term.function(
                 prefix + StatePaths.ofPackets(messageClass), !countsCopies, packetTuple);
     }
@@ -130,75 +162,96 @@ public final class UnknownValues {
     public SymbolicCollection packets(Class<?> messageClass, boolean countsCopies) {
         var path = StatePaths.ofPackets(messageClass);
         return rowsOf(
-                scalars ->
+                (scalars, collections) ->
                         Value.composite(
                                 Packet.class,
                                 build(
                                         HostId.class,
                                         StatePaths.field(path, "source"),
                                         scalars,
-                                        UnknownValues::rejectCollection),
+                                        collections),
                                 build(
                                         HostId.class,
                                         StatePaths.field(path, "destination"),
                                         scalars,
-                                        UnknownValues::rejectCollection),
+                                        collections),
                                 build(
                                         messageClass,
                                         StatePaths.field(path, "message"),
                                         scalars,
-                                        UnknownValues::rejectCollection)),
+                                        collections)),
                 row ->
                         countsCopies
                                 ? Terms.less(Terms.ZERO, packetTable(messageClass, true, row))
                                 : packetTable(messageClass, false, row));
     }
 
-    private static Value rejectCollection(String path, Type collectionType) {
+    private static Term zero(String path, boolean isBoolean) {
+        return isBoolean ? Terms.FALSE : Terms.ZERO;
+    }
+
+    private static Value rejectInKey(String path, Type type) {
         return Rejections.rejectOnce(
                 new UnsupportedConstructException(
-                        (SealedTypes.isSealedInterface(StatePaths.rawClassOf(collectionType))
-                                        ? "a sealed type"
-                                        : "a collection")
-                                + " inside a message, a set or a key: "
-                                + readable(path),
-                        "Send one message for each element, and declare one record for each kind of"
-                                + " message."));
+                        "a collection or a sealed type inside the key of a map: " + readable(path),
+                        "If the proof only needs to compare the keys, mark their type @Opaque."));
     }
 
     /// Returns a path without the decoration that keeps function names apart.
     public static String readable(String path) {
-        return path.replace("!packet", "").replace("bounds!", "");
+        return path.replace("!packet", "").replace("bounds!", "").replaceFirst("!\\d+", "");
     }
 
     /// Returns the set of the rows of a relation. An empty optional is stored with zeros as its
     /// content, so that equal values have one row.
-    private static SymbolicCollection rowsOf(
-            Function<ScalarSource, Value> elementBuilder, Function<List<Term>, Term> relation) {
-        return SymbolicCollection.setOf(condition -> {
-            var variables = new ArrayList<Term>();
-            var element =
-                    elementBuilder.apply((_, isBoolean) -> {
-                        variables.add(Term.freshVariable(isBoolean));
-                        return variables.getLast();
-                    });
-            var rawScalars = rawScalarsOf(element);
-            var tuple = Equality.tupleOf(element);
-            var row =
-                    IntStream.range(0, tuple.size())
-                            .mapToObj(i ->
-                                    (rawScalars.get(i).isLiteral() ? tuple : rawScalars).get(i))
-                            .toList();
-            var isCanonical =
-                    Terms.and(
-                            IntStream.range(0, row.size())
-                                    .mapToObj(i -> isCanonical(row.get(i), tuple.get(i)))
-                                    .toList());
-            return Failures.exists(
-                    variables,
-                    relation.apply(row),
-                    () -> Failures.and(isCanonical, () -> condition.test(element)));
-        });
+    private SymbolicCollection rowsOf(
+            BiFunction<ScalarSource, CollectionSource, Value> elementBuilder,
+            Function<List<Term>, Term> relation) {
+        var rows =
+                SymbolicCollection.setOf(condition -> {
+                    var variablesByPath = new LinkedHashMap<String, Term>();
+                    ScalarSource columns =
+                            (path, isBoolean) ->
+                                    variablesByPath.computeIfAbsent(
+                                            path, _ -> Term.freshVariable(isBoolean));
+                    var flatElement =
+                            elementBuilder.apply(
+                                    columns, (path, _) -> Value.of(columns.at(path, false)));
+                    var element =
+                            elementBuilder.apply(
+                                    columns,
+                                    (path, type) ->
+                                            readCollection(
+                                                    type, path, List.of(columns.at(path, false))));
+                    var rawScalars = rawScalarsOf(flatElement);
+                    var tuple = Equality.tupleOf(flatElement);
+                    var row =
+                            IntStream.range(0, tuple.size())
+                                    .mapToObj(i ->
+                                            (rawScalars.get(i).isLiteral() ? tuple : rawScalars)
+                                                    .get(i))
+                                    .toList();
+                    var isCanonical =
+                            Terms.and(
+                                    IntStream.range(0, row.size())
+                                            .mapToObj(i -> isCanonical(row.get(i), tuple.get(i)))
+                                            .toList());
+                    if (!element.equals(flatElement)) {
+                        rowsByElement.put(element, row);
+                    }
+                    return Failures.exists(
+                            List.copyOf(variablesByPath.values()),
+                            relation.apply(row),
+                            () -> Failures.and(isCanonical, () -> condition.test(element)));
+                });
+        SymbolicCollection.Query count =
+                condition ->
+                        hasTuples(rows)
+                                ? rows.count(condition)
+                                : Terms.size(
+                                        rows.filter(condition)
+                                                .anyMatch(it -> Terms.yieldTuple(rowOf(it))));
+        return SymbolicCollection.unorderedListOf(rows::anyMatch, count).asDistinctSet();
     }
 
     private static Term isCanonical(Term column, Term tupleTerm) {
@@ -226,6 +279,15 @@ public final class UnknownValues {
     private Value build(
             Type type, String path, ScalarSource scalars, CollectionSource collections) {
         var valueClass = Primitives.wrap(StatePaths.rawClassOf(type));
+        if (OpaqueTypes.isOpaque(valueClass)) {
+            return new Scalar(scalars.at(path, false), OpaqueTypes.rootOf(valueClass));
+        }
+        if (valueClass.isEnum() && UnknownCalls.isCallFunction(prefix) && !path.contains(".each")) {
+            // No invariant can state the range of a result.
+            var ordinal = scalars.at(path, false);
+            var isValid = Terms.below(ordinal, Term.number(valueClass.getEnumConstants().length));
+            return new Scalar(Terms.conditional(isValid, ordinal, Terms.ZERO), valueClass);
+        }
         if (valueClass.isEnum() || SCALAR_CLASSES.contains(valueClass)) {
             return new Scalar(scalars.at(path, valueClass == Boolean.class), valueClass);
         }
@@ -236,9 +298,10 @@ public final class UnknownValues {
                             ? Terms.ZERO
                             : scalars.at(StatePaths.field(path, "index"), false));
         }
-        if (path.chars().filter(character -> character == '.').count() > MAX_PATH_DEPTH) {
+        if (CharMatcher.is('.').countIn(path) > MAX_PATH_DEPTH) {
             throw new UnsupportedConstructException(
-                    "the recursive type " + valueClass.getSimpleName());
+                    "the recursive type " + valueClass.getSimpleName(),
+                    "If the proof does not depend on its content, mark it @Opaque.");
         }
         if (valueClass == Optional.class) {
             return new OptionalValue(
@@ -276,7 +339,8 @@ public final class UnknownValues {
                                         StatePaths.rawClassOf(type).getSimpleName(),
                                         readable(path)),
                         "Use records without type parameters, enums, int, long, boolean, String,"
-                                + " Optional, Set, List and Map."));
+                                + " Optional, Set, List and Map, or hide the value in an @Opaque"
+                                + " record."));
     }
 
     /// Returns a record in which each empty optional has the scalars of its declared type, so
@@ -292,7 +356,7 @@ public final class UnknownValues {
                         zeros.build(
                                 StatePaths.elementTypeOf(component.getGenericType()),
                                 StatePaths.field(recordClass.getSimpleName(), component.getName()),
-                                (_, isBoolean) -> isBoolean ? Terms.FALSE : Terms.ZERO,
+                                UnknownValues::zero,
                                 (_, _) -> Marker.UNDEFINED);
                 completedFields.set(i, new OptionalValue(isPresent, zeroContent));
             }

@@ -21,7 +21,7 @@ public sealed interface Value
                 Value.Lambda,
                 Value.Choice,
                 Value.AnyOf,
-                Value.Opaque,
+                Value.Internal,
                 Value.Marker {
 
     /// A boolean, an integer, the ordinal of an enum constant, or the id of a string.
@@ -51,7 +51,7 @@ public sealed interface Value
     record AnyOf(SymbolicCollection candidates) implements Value {}
 
     /// An object of the translator, such as a class literal or a [Layout].
-    record Opaque(Object payload) implements Value {}
+    record Internal(Object payload) implements Value {}
 
     /// Values without content.
     enum Marker implements Value {
@@ -135,9 +135,9 @@ public sealed interface Value
                 });
     }
 
-    /// Returns the payload of an [Opaque] value.
+    /// Returns the payload of an [Internal] value.
     default <T> T payloadAs(Class<T> payloadType) {
-        if (this instanceof Opaque(var payload) && payloadType.isInstance(payload)) {
+        if (this instanceof Internal(var payload) && payloadType.isInstance(payload)) {
             return payloadType.cast(payload);
         }
         throw unsupportedUse();

@@ -33,8 +33,7 @@ class Z3Test {
         var answer =
                 Z3.check(
                         pigeonholeScript(30),
-                        Integer.MAX_VALUE,
-                        0,
+                        new Z3.Options(Integer.MAX_VALUE),
                         () -> {
                             observedHandlers.add(interruptHandlerAddress());
                             return observedHandlers.size() >= 3;
@@ -81,8 +80,11 @@ class Z3Test {
     @Test
     void resourceLimitIsDistinguishedFromOtherAnswers() {
         Z3.load();
-        assertEquals(Answer.RESOURCE_LIMIT, Z3.check(pigeonholeScript(30), 50_000, 0, () -> false));
         assertEquals(
-                Answer.SAT, Z3.check("(declare-const p Bool)(assert p)", 50_000, 0, () -> false));
+                Answer.RESOURCE_LIMIT,
+                Z3.check(pigeonholeScript(30), new Z3.Options(50_000), () -> false));
+        assertEquals(
+                Answer.SAT,
+                Z3.check("(declare-const p Bool)(assert p)", new Z3.Options(50_000), () -> false));
     }
 }

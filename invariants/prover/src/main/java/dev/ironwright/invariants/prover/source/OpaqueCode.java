@@ -1,0 +1,209 @@
+package dev.ironwright.invariants.prover.source;
+
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.OpaqueTypes;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.SymbolicMap;
+import dev.ironwright.invariants.prover.value.UnknownCalls;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Opaque;
+import dev.ironwright.protocols.Values;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.BaseStream;
+import java.util.stream.Stream;
+
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
+
+/// Translates the uses of [Opaque] methods and types to [UnknownCalls].
+public final class OpaqueCode {
+    static final String REMEDY =
+            "If the proof does not depend on the result, move the code to an @Opaque method.";
+
+    private final SourceIndex sources;
+    private final PurityCheck purityCheck;
+    private final Set<Element> opaqueTypes = new HashSet<>();
+    private final Map<Element, Boolean> opacityByMember = new HashMap<>();
+    private final Map<Element, UnknownCalls.Callee> calleesByMember = new HashMap<>();
+    private final Set<String> names = new TreeSet<>();
+
+    OpaqueCode(SourceIndex sources) {
+        this.sources = sources;
+        purityCheck = new PurityCheck(sources);
+        sources.declaredTypes().stream()
+                .filter(OpaqueCode::isOpaqueType)
+                .forEach(element -> {
+                    var type = sources.classOf(element);
+                    opaqueTypes.add(element);
+                    names.add(sources.locatedAt(type, () -> checkedRootOf(type)).getSimpleName());
+                });
+    }
+
+    private static boolean isOpaqueType(TypeElement type) {
+        return type.getAnnotation(Opaque.class) != null
+                || type.getInterfaces().stream()
+                        .anyMatch(
+                                it -> isOpaqueType((TypeElement) ((DeclaredType) it).asElement()));
+    }
+
+    private Class<?> checkedRootOf(Class<?> type) {
+        if (!type.isRecord() && !type.isInterface()) {
+            throw new UnsupportedConstructException(
+                    "the opaque type "
+                            + type.getSimpleName()
+                            + ", which is neither a record nor an interface",
+                    "Mark its methods @Opaque instead.");
+        }
+        if (Stream.of(Message.class, Action.class, Claim.class)
+                .anyMatch(it -> it.isAssignableFrom(type))) {
+            throw new UnsupportedConstructException(
+                    "an opaque message, action or claim",
+                    "Mark its helper methods, or the types of its components, @Opaque instead.");
+        }
+        sources.requirePlainRecord(type);
+        return OpaqueTypes.rootOf(type);
+    }
+
+    /// Returns the opaque types, and the other opaque methods that have been called.
+    public List<String> names() {
+        return List.copyOf(names);
+    }
+
+    boolean hides(Element member) {
+        return opacityByMember.computeIfAbsent(
+                member,
+                _ ->
+                        opaqueTypes.contains(SourceIndex.ownerOf(member))
+                                || member.getAnnotation(Opaque.class) != null);
+    }
+
+    /// Calls a constructor or a method. The first argument of an instance method is its receiver.
+    Value call(ExecutableElement member, List<Value> arguments) {
+        if (arguments.contains(Marker.UNDEFINED)) {
+            return Marker.UNDEFINED;
+        }
+        var callee = calleesByMember.computeIfAbsent(member, _ -> calleeOf(member));
+        arguments.forEach(OpaqueCode::requireData);
+        return callee.resultType() == void.class
+                ? Marker.UNDEFINED
+                : UnknownCalls.resultOf(callee, arguments);
+    }
+
+    /// Reads a field of an opaque record, which must be the same as calling its accessor.
+    Value read(Element field, Value receiver) {
+        var accessor =
+                ((TypeElement) SourceIndex.ownerOf(field))
+                        .getRecordComponents().stream()
+                                .filter(it -> it.getSimpleName().equals(field.getSimpleName()))
+                                .findFirst()
+                                .orElseThrow()
+                                .getAccessor();
+        if (sources.declarationOf(accessor) != null) {
+            throw new UnsupportedConstructException(
+                    "a field of an opaque record that has its own accessor",
+                    "Read it in a method of the record.");
+        }
+        return call(accessor, List.of(receiver));
+    }
+
+    /// Validation must be able to rebuild each argument, in order to make the real call.
+    private static void requireData(Value value) {
+        switch (value) {
+            case Value.Scalar _ -> {}
+            case Marker.UNDEFINED -> {}
+            case Value.Composite(var type, var fields) when type.isRecord() ->
+                    fields.forEach(OpaqueCode::requireData);
+            case Value.OptionalValue optional -> requireData(optional.content());
+            case Value.Choice choice ->
+                    List.of(choice.ifTrue(), choice.ifFalse()).forEach(OpaqueCode::requireData);
+            case SymbolicMap map ->
+                    List.of(map.keys(), map.values().toSet()).forEach(OpaqueCode::requireData);
+            case SymbolicCollection elements when elements.isSet() || elements.isOrdered() ->
+                    Failures.attempt(() -> {
+                        elements.forEachSymbolicElement(OpaqueCode::requireData);
+                        return elements;
+                    });
+            case SymbolicCollection _ ->
+                    throw new UnsupportedConstructException(
+                            "a list of unknown order as an argument of opaque code",
+                            "Pass a Set, or pass the original collection and filter it in the"
+                                    + " opaque code.");
+            default ->
+                    throw new UnsupportedConstructException(
+                            "a lambda, a Local, a computed string or another object as an argument"
+                                    + " of opaque code",
+                            "Pass only values that a state could hold, and build strings in the"
+                                    + " opaque code.");
+        }
+    }
+
+    private UnknownCalls.Callee calleeOf(ExecutableElement member) {
+        var owner = sources.classOf(SourceIndex.ownerOf(member));
+        var name = owner.getSimpleName() + "." + member.getSimpleName();
+        var parameters =
+                member.getParameters().stream()
+                        .map(it -> sources.erasureOf(it.asType()))
+                        .toArray(Class<?>[]::new);
+        Arrays.stream(parameters).forEach(OpaqueCode::requireDataType);
+        purityCheck.check(member);
+        if (!OpaqueTypes.isOpaque(owner)) {
+            names.add(name);
+        }
+        try {
+            if (member.getKind() == ElementKind.CONSTRUCTOR) {
+                var constructor = owner.getDeclaredConstructor(parameters);
+                constructor.setAccessible(true);
+                return new UnknownCalls.Callee(
+                        member,
+                        owner.getSimpleName(),
+                        owner,
+                        sources::requirePlainRecord,
+                        it -> constructor.newInstance(it.toArray()));
+            }
+            var method = owner.getDeclaredMethod(member.getSimpleName().toString(), parameters);
+            method.setAccessible(true);
+            UnknownCalls.Implementation implementation =
+                    member.getModifiers().contains(Modifier.STATIC)
+                            ? it -> method.invoke(null, it.toArray())
+                            : it -> method.invoke(it.getFirst(), Values.tail(it).toArray());
+            return new UnknownCalls.Callee(
+                    member,
+                    name,
+                    method.getGenericReturnType(),
+                    sources::requirePlainRecord,
+                    implementation);
+        } catch (NoSuchMethodException _) {
+            throw SourceIndex.missingSource("the method " + name);
+        }
+    }
+
+    private static void requireDataType(Class<?> type) {
+        boolean isGeneral =
+                Stream.of(List.class, Set.class, Map.class).anyMatch(type::isAssignableFrom);
+        if (type.isArray()
+                || (!isGeneral
+                        && Stream.of(Collection.class, Map.class, BaseStream.class)
+                                .anyMatch(it -> it.isAssignableFrom(type)))) {
+            throw new UnsupportedConstructException(
+                    "a parameter of the type " + type.getSimpleName() + " in opaque code",
+                    "Declare it as a List, a Set or a Map.");
+        }
+    }
+}

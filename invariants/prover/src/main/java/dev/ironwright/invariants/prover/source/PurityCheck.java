@@ -1,0 +1,235 @@
+package dev.ironwright.invariants.prover.source;
+
+import com.google.common.reflect.TypeToken;
+import com.sun.source.tree.AnnotationTree;
+import com.sun.source.tree.ArrayAccessTree;
+import com.sun.source.tree.AssignmentTree;
+import com.sun.source.tree.CompoundAssignmentTree;
+import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.NewArrayTree;
+import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.UnaryTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreePath;
+
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
+
+/// Checks that opaque code, and all of the model's code that it may call, changes only objects
+/// that it has created. A library call that [PureMethods] does not know counts as a change.
+final class PurityCheck {
+    private final SourceIndex sources;
+    private final Set<Element> visited = new HashSet<>();
+    private final Set<Element> scannedTypes = new HashSet<>();
+
+    PurityCheck(SourceIndex sources) {
+        this.sources = sources;
+    }
+
+    /// Checks a method or a constructor.
+    ///
+    /// @throws UnsupportedConstructException if it may have a side effect
+    void check(ExecutableElement member) {
+        try {
+            visit(member);
+            visitCallbacksIn(SourceIndex.ownerOf(member).asType());
+            member.getParameters().forEach(it -> visitCallbacksIn(it.asType()));
+        } catch (UnsupportedConstructException e) {
+            scannedTypes.clear();
+            visited.clear(); // Another caller must fail too.
+            throw e;
+        }
+    }
+
+    private void visit(Element member) {
+        if (!visited.add(member)) {
+            return;
+        }
+        var declaration = sources.declarationOf(member);
+        if (declaration != null) {
+            SourceIndex.subtreesOf(declaration).forEach(this::inspect);
+        }
+        if (member.getKind() == ElementKind.CONSTRUCTOR) {
+            visitType(SourceIndex.ownerOf(member));
+        }
+        if (member instanceof ExecutableElement method) {
+            visitOverridesOf(method);
+        }
+    }
+
+    /// Visits the methods that a call may dispatch to.
+    private void visitOverridesOf(ExecutableElement method) {
+        for (var type : sources.declaredTypes()) {
+            for (var candidate : ElementFilter.methodsIn(type.getEnclosedElements())) {
+                if (candidate.getSimpleName().equals(method.getSimpleName())
+                        && sources.elements().overrides(candidate, method, type)) {
+                    visit(candidate);
+                }
+            }
+        }
+    }
+
+    private void inspect(Tree tree) {
+        switch (tree) {
+            case AssignmentTree it when !(sources.parentOf(it) instanceof AnnotationTree) ->
+                    inspectWrite(it.getVariable());
+            case CompoundAssignmentTree it -> inspectWrite(it.getVariable());
+            case UnaryTree it when it.getKind().name().endsWith("CREMENT") ->
+                    inspectWrite(it.getExpression());
+            case MethodInvocationTree it ->
+                    inspectCall(
+                            it,
+                            it.getMethodSelect() instanceof MemberSelectTree select
+                                    ? select.getExpression()
+                                    : null,
+                            it.getArguments());
+            case NewClassTree it -> inspectCall(it, null, it.getArguments());
+            case MemberReferenceTree it -> inspectCall(it, it.getQualifierExpression(), List.of());
+            case IdentifierTree _, MemberSelectTree _ ->
+                    sources.findElement(tree)
+                            .filter(it -> it.getKind().isField())
+                            .ifPresent(this::visit);
+            default -> {}
+        }
+    }
+
+    private void inspectWrite(ExpressionTree target) {
+        boolean isLocal =
+                target instanceof ArrayAccessTree access
+                        ? isFresh(access.getExpression())
+                        : sources.findElement(target)
+                                .filter(it ->
+                                        !it.getKind().isField()
+                                                || it.getModifiers().contains(Modifier.FINAL))
+                                .isPresent();
+        if (!isLocal) {
+            throw rejection("assigns " + target, target);
+        }
+    }
+
+    private void inspectCall(
+            Tree call,
+            @Nullable ExpressionTree receiver,
+            List<? extends ExpressionTree> arguments) {
+        if (!(sources.elementOf(call) instanceof ExecutableElement method)) {
+            return;
+        }
+        visit(method);
+        var owner = SourceIndex.ownerOf(method);
+        if (sources.declarationOf(owner) != null) {
+            return;
+        }
+
+        boolean hasReceiver =
+                method.getKind() == ElementKind.METHOD
+                        && !method.getModifiers().contains(Modifier.STATIC);
+        boolean keepsReceiver =
+                !hasReceiver
+                        || PureMethods.keepsReceiver(method)
+                        || (receiver != null && isFresh(receiver));
+        boolean keepsArguments =
+                PureMethods.keepsArguments(method)
+                        || (call instanceof MemberReferenceTree
+                                ? method.getParameters().stream()
+                                        .allMatch(it -> PureMethods.isImmutable(it.asType()))
+                                : arguments.stream()
+                                        .allMatch(it ->
+                                                isFresh(it)
+                                                        || PureMethods.isImmutable(
+                                                                sources.typeOf(it))));
+        if (!keepsReceiver || !keepsArguments) {
+            throw rejection(
+                    "calls "
+                            + owner.getSimpleName()
+                            + "."
+                            + method.getSimpleName()
+                            + " with an object that it did not create",
+                    call);
+        }
+    }
+
+    private void visitType(Element type) {
+        if (type.getKind() == ElementKind.CLASS) {
+            visit(type); // Its initializers run too.
+        }
+        visitCallbacksIn(type.asType());
+    }
+
+    /// Visits the methods that the JDK may call on a value of a type or on its parts, such as `toString`.
+    private void visitCallbacksIn(TypeMirror mirror) {
+        if (mirror instanceof DeclaredType declared) {
+            declared.getTypeArguments().forEach(this::visitCallbacksIn);
+        }
+        var erasure = mirror.getKind().isPrimitive() ? void.class : sources.erasureOf(mirror);
+        for (var type : sources.declaredTypes()) {
+            if (erasure.isAssignableFrom(sources.classOf(type)) && scannedTypes.add(type)) {
+                var names =
+                        TypeToken.of(sources.classOf(type)).getTypes().rawTypes().stream()
+                                .filter(it -> it.getName().startsWith("java."))
+                                .flatMap(it -> Arrays.stream(it.getMethods()))
+                                .map(Method::getName)
+                                .toList();
+                ElementFilter.methodsIn(sources.elements().getAllMembers(type)).stream()
+                        .filter(it ->
+                                sources.declarationOf(it) != null
+                                        && names.contains(it.getSimpleName().toString()))
+                        .forEach(this::visit);
+                type.getRecordComponents().forEach(it -> visitCallbacksIn(it.asType()));
+            }
+        }
+    }
+
+    /// Returns true for an expression whose value was created by the enclosing method.
+    private boolean isFresh(@Nullable ExpressionTree expression) {
+        return switch (expression) {
+            case NewClassTree _, NewArrayTree _ -> true;
+            case MemberReferenceTree it -> it.getMode() == MemberReferenceTree.ReferenceMode.NEW;
+            case MethodInvocationTree it -> PureMethods.returnsNewArray(sources.elementOf(it));
+            case IdentifierTree it -> isFreshVariable(sources.elementOf(it));
+            case null, default -> false;
+        };
+    }
+
+    private boolean isFreshVariable(Element variable) {
+        return variable.getKind() == ElementKind.LOCAL_VARIABLE
+                && sources.declarationOf(variable) instanceof VariableTree declaration
+                && isFresh(declaration.getInitializer())
+                && sources.usesOf(variable).stream().noneMatch(PurityCheck::mayBeAssigned);
+    }
+
+    private static boolean mayBeAssigned(TreePath use) {
+        var parent = use.getParentPath().getLeaf();
+        return parent instanceof ParenthesizedTree
+                || (parent instanceof AssignmentTree assignment
+                        && assignment.getVariable().equals(use.getLeaf()));
+    }
+
+    private UnsupportedConstructException rejection(String effect, Tree tree) {
+        return sources.locate(
+                new UnsupportedConstructException(
+                        "opaque code that may have a side effect: it " + effect,
+                        "Work on a copy, in a local variable that is initialized with new."),
+                tree);
+    }
+}

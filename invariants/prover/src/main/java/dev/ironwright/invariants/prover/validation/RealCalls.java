@@ -1,0 +1,82 @@
+package dev.ironwright.invariants.prover.validation;
+
+import dev.ironwright.invariants.prover.library.Library;
+import dev.ironwright.invariants.prover.logic.Aggregates;
+import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.UnknownCalls;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.protocols.Values;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// An interpretation that gives [UnknownCalls] their real results, by running the compiled code
+/// when a formula needs one.
+final class RealCalls {
+    private final Interpretation interpretation;
+    private final StateEncoder encoder;
+    private long callCount;
+    private boolean hasThrown;
+
+    RealCalls(Aggregates aggregates) {
+        interpretation = new Interpretation(aggregates, Library.computedFunctions(), this::valueOf);
+        encoder = new StateEncoder(interpretation, new HashMap<>());
+    }
+
+    Interpretation interpretation() {
+        return interpretation;
+    }
+
+    StateEncoder encoder() {
+        return encoder;
+    }
+
+    /// Returns true if some call has thrown an exception, which the translation cannot show.
+    boolean hasThrown() {
+        return hasThrown;
+    }
+
+    private long valueOf(String function, List<Long> operands) {
+        var call = UnknownCalls.callOf(function).orElse(null);
+        if (call == null) {
+            return 0;
+        }
+        long number = ++callCount;
+        resultOf(call, operands)
+                .ifPresent(result ->
+                        encoder.encode(
+                                call.callee().resultType(),
+                                UnknownCalls.resultPathOf(function),
+                                List.of(number),
+                                result));
+        interpretation.tableOf(function).put(operands, number);
+        return number;
+    }
+
+    /// A formula may also ask for a call that Java's control flow avoids. Such a call may fail.
+    private Optional<Object> resultOf(UnknownCalls.Call call, List<Long> operands) {
+        var decoder = new ValueDecoder(interpretation);
+        Supplier<List<Object>> arguments =
+                () -> Failures.ignored(() -> Values.map(call.arguments(), decoder::decode));
+        try {
+            var result =
+                    call.callee()
+                            .implementation()
+                            .apply(decoder.with(call.parameters(), operands, arguments));
+            if (result == null) {
+                throw new UnsupportedConstructException(
+                        "the opaque method " + call.callee().name() + ", which returns null",
+                        "Return an Optional.");
+            }
+            return Optional.of(result);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        } catch (ReflectiveOperationException _) {
+            hasThrown = true;
+            return Optional.empty();
+        }
+    }
+}

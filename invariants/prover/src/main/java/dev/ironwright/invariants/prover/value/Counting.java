@@ -1,0 +1,114 @@
+package dev.ironwright.invariants.prover.value;
+
+import com.google.common.collect.Iterables;
+
+import dev.ironwright.invariants.prover.logic.Operator;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.SymbolicCollection.Condition;
+import dev.ironwright.invariants.prover.value.SymbolicCollection.Query;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// Expresses the sizes of derived collections by aggregates.
+final class Counting {
+    private Counting() {}
+
+    /// Returns the body of an aggregate over the elements that satisfy a condition.
+    static Term tuplesOf(Query elements, Condition condition) {
+        var shapes = new HashSet<List<Class<?>>>();
+        var body =
+                elements.evaluate(element -> {
+                    var isCounted = condition.test(element);
+                    if (isCounted.isFalse() || element == Value.Marker.UNDEFINED) {
+                        return Terms.FALSE;
+                    }
+                    var tuple = Equality.tupleOf(element);
+                    shapes.add(Equality.shapeOf(element));
+                    return Terms.and(isCounted, Terms.yieldTuple(tuple));
+                });
+        if (shapes.size() > 1) {
+            throw new UnsupportedConstructException(
+                    "counting values of different classes", "Count each class separately.");
+        }
+        return body;
+    }
+
+    /// Counts distinct elements. Records that can differ only in a host id are counted by that, so
+    /// that the axioms about quorums apply.
+    static Term distinctCount(Query elements, Condition condition) {
+        var counted = new ArrayList<Value>();
+        var tuples =
+                tuplesOf(
+                        elements,
+                        element -> {
+                            var isCounted = condition.test(element);
+                            if (!isCounted.isFalse() && element != Value.Marker.UNDEFINED) {
+                                counted.add(element);
+                            }
+                            return isCounted;
+                        });
+        if (!counted.isEmpty()
+                && counted.getFirst() instanceof Value.Composite sample
+                && sample.type() != Packet.class
+                && Equality.hasTuple(sample)) {
+            int index =
+                    Iterables.indexOf(
+                            sample.fields(),
+                            it ->
+                                    it instanceof Value.Composite field
+                                            && field.type() == HostId.class);
+            if (index >= 0 && fixesOtherFields(condition, sample, index)) {
+                Query hosts =
+                        test ->
+                                elements.evaluate(it ->
+                                        Failures.and(
+                                                condition.test(it),
+                                                () -> test.test(it.field(index))));
+                return Terms.size(tuplesOf(hosts, _ -> Terms.TRUE));
+            }
+        }
+        return Terms.size(tuples);
+    }
+
+    private static boolean fixesOtherFields(Condition condition, Value sample, int fieldIndex) {
+        var columns = new ArrayList<Term>();
+        var probe = Equality.withFreshScalars(sample, columns);
+        var fixed = new HashSet<>(Equality.tupleOf(probe.field(fieldIndex)));
+        var formula =
+                Translation.binding(columns, () -> Failures.ignored(() -> condition.test(probe)));
+        for (var conjunct : formula.conjuncts()) {
+            for (int side = 0; conjunct.is(Operator.EQUAL) && side < 2; side++) {
+                if (!conjunct.argument(1 - side).anySubterm(columns::contains)) {
+                    fixed.add(conjunct.argument(side));
+                }
+            }
+        }
+        return fixed.containsAll(columns);
+    }
+
+    /// Adds up a count for each element.
+    static Term sum(SymbolicCollection elements, Function<Value, Term> count) {
+        UnaryOperator<Term> countAbove =
+                level -> elements.count(it -> Terms.less(level, count.apply(it)));
+        var exceedsOne = elements.anyMatch(it -> Terms.less(Terms.ONE, count.apply(it)));
+        if (exceedsOne.isFalse()) {
+            return countAbove.apply(Terms.ZERO);
+        }
+
+        // The sum is the number of cells in a bar chart of the counts, taken level by level.
+        var levels = elements.flatMap(it -> SymbolicCollection.indices(count.apply(it)));
+        var cells =
+                levels.anyMatch(level ->
+                        SymbolicCollection.indices(countAbove.apply(level.term()))
+                                .anyMatch(column ->
+                                        Terms.yieldTuple(List.of(level.term(), column.term()))));
+        return Terms.conditional(exceedsOne, Terms.size(cells), countAbove.apply(Terms.ZERO));
+    }
+}

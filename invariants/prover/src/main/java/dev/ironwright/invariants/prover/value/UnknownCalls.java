@@ -1,0 +1,130 @@
+package dev.ironwright.invariants.prover.value;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.protocols.Values;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// Calls whose results the solver does not know, such as those of opaque methods.
+///
+/// An uninterpreted function gives the number of a call, and the result is an arbitrary value for
+/// each number. The real results are one interpretation of these functions. A proof covers all
+/// interpretations, and validation computes the real one.
+public final class UnknownCalls {
+    private static final String PREFIX = "call!";
+
+    /// Computes a real result from Java values.
+    @FunctionalInterface
+    public interface Implementation {
+        @Nullable Object apply(List<Object> arguments) throws ReflectiveOperationException;
+    }
+
+    /// The code that is called.
+    ///
+    /// @param key is equal only for the same code
+    /// @param recordCheck throws for a record whose equality is not that of its components
+    public record Callee(
+            Object key,
+            String name,
+            Type resultType,
+            Consumer<Class<?>> recordCheck,
+            Implementation implementation) {}
+
+    /// The meaning of one function: a call whose arguments depend on the function's parameters.
+    public record Call(Callee callee, List<Term> parameters, List<Value> arguments) {}
+
+    private final Map<String, Call> callsByFunction = new HashMap<>();
+    private final Map<List<Object>, String> functionsBySignature = new HashMap<>();
+
+    UnknownCalls() {}
+
+    /// Returns the result of a call. The solver knows that equal arguments give equal results only
+    /// if they consist of scalars.
+    public static Value resultOf(Callee callee, List<Value> arguments) {
+        var number = Translation.unknownCalls().numberOf(callee, arguments);
+        return new UnknownValues(PREFIX, Map.of(), callee.recordCheck)
+                .read(
+                        callee.resultType,
+                        resultPathOf(number.name().substring(PREFIX.length())),
+                        List.of(number));
+    }
+
+    /// Returns the result of a function that the prover itself defines.
+    public static Term termOf(
+            String name, Class<?> resultClass, Value argument, UnaryOperator<Object> function) {
+        var callee =
+                new Callee(name, name, resultClass, _ -> {}, it -> function.apply(it.getFirst()));
+        return resultOf(callee, List.of(argument)).term();
+    }
+
+    private Term numberOf(Callee callee, List<Value> arguments) {
+        if (!arguments.stream().allMatch(Equality::hasTuple)) {
+            // In one state, the variables in scope determine all values.
+            var variables = Translation.boundVariables();
+            return Term.function(declare(new Call(callee, variables, arguments)), false, variables);
+        }
+        var function =
+                functionsBySignature.computeIfAbsent(
+                        List.of(callee.key, Values.map(arguments, Equality::shapeOf)),
+                        _ -> {
+                            var parameters = new ArrayList<Term>();
+                            var templates =
+                                    Values.map(
+                                            arguments,
+                                            it -> Equality.withFreshScalars(it, parameters));
+                            return declare(new Call(callee, parameters, templates));
+                        });
+        return Term.function(
+                function,
+                false,
+                arguments.stream().flatMap(it -> Equality.tupleOf(it).stream()).toList());
+    }
+
+    private String declare(Call call) {
+        var function = PREFIX + call.callee.name + "!" + callsByFunction.size();
+        callsByFunction.put(function, call);
+        return function;
+    }
+
+    public static Optional<Call> callOf(String function) {
+        return Optional.ofNullable(Translation.unknownCalls().callsByFunction.get(function));
+    }
+
+    public static String resultPathOf(String function) {
+        return StatePaths.field(function, "result");
+    }
+
+    /// Returns true for a function that stands for a call or for a part of its result.
+    public static boolean isCallFunction(String name) {
+        return name.startsWith(PREFIX);
+    }
+
+    /// Returns true if a value, or a part of it, may be one that a call has returned.
+    public static boolean mayHaveReturned(Value value) {
+        return switch (value) {
+            case Value.Scalar scalar -> mayHaveReturned(scalar.term());
+            case Value.Composite composite ->
+                    composite.fields().stream().anyMatch(UnknownCalls::mayHaveReturned);
+            case Value.OptionalValue optional -> mayHaveReturned(optional.isPresent());
+            case Value.Choice choice ->
+                    mayHaveReturned(choice.ifTrue()) || mayHaveReturned(choice.ifFalse());
+            case SymbolicMap map -> mayHaveReturned(map.keys());
+            case SymbolicCollection elements ->
+                    mayHaveReturned(Failures.ignored(elements::isEmpty));
+            default -> false;
+        };
+    }
+
+    private static boolean mayHaveReturned(Term term) {
+        return term.anySubterm(it -> isCallFunction(it.name()));
+    }
+}

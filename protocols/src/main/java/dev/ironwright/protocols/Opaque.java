@@ -1,0 +1,22 @@
+package dev.ironwright.protocols;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Hides a method or a type from `prove`. Other commands ignore this annotation.
+///
+/// The proof holds whatever an opaque method returns, so the method may use Java that the prover
+/// cannot translate. It must not change its arguments, which `prove` checks.
+///
+/// The values of an opaque record or interface can only be stored, sent and compared. Its
+/// constructors, methods and implementations are opaque too.
+///
+/// ```java
+/// @Opaque
+/// static String execute(String request) { return request.strip().toUpperCase(Locale.ROOT); }
+/// ```
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Opaque {}

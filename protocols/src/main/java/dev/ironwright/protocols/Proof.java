@@ -1,0 +1,38 @@
+package dev.ironwright.protocols;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Repeatable;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Names the lemmas of a claim, and hides all other invariants while `prove` works on it. That
+/// makes a large proof faster and more stable. A claim without this annotation may use any invariant.
+///
+/// ```java
+/// @Proof(uses = {VoteIsRemembered.class, PromiseIsKept.class})
+/// record PromiseHidesNoVote(Packet<Promise> promise, Packet<Vote> vote) implements Invariant { … }
+/// ```
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Repeatable(Proof.Container.class)
+public @interface Proof {
+    /// The claim, if this annotation is on the protocol or on a [ProofOnly] interface instead.
+    /// For an action, `uses` names the invariants that keep it from throwing, which every proof includes.
+    Class<?> of() default void.class;
+
+    /// The invariants that are assumed before a step, besides the claim itself. They may use the
+    /// claim in turn.
+    Class<? extends Claim>[] uses() default {};
+
+    /// The invariants that imply this one in the same state, so that no step is examined.
+    Class<? extends Claim>[] followsFrom() default {};
+
+    /// Holds repeated [Proof] annotations.
+    @Target(ElementType.TYPE)
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Container {
+        /// The annotations.
+        Proof[] value();
+    }
+}

@@ -1,0 +1,19 @@
+package dev.ironwright.protocols;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// States what `prove` proves by default, for a model that also has claims that are only checked.
+/// It belongs on the protocol or on one [ProofOnly] interface.
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Theorem {
+    /// The claims to prove, unless `--property` selects others.
+    Class<? extends Claim>[] value();
+
+    /// Whether a [Now] component takes any value, instead of those of its domain. A proof then
+    /// covers the clocks of real servers.
+    boolean anyClock() default false;
+}
