@@ -11,17 +11,24 @@ import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.prover.ProofOutcome.Undecided;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.prover.Prover;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.mutator.Mutator;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 
 /// Checks that no mutant of a provable sample is proved if the explorer finds a safety violation
 /// in it. The property `proofs.stride` selects every n-th mutant, for a shorter run.
@@ -40,6 +47,41 @@ class MutantProofsTest {
     @ValueSource(strings = {"raft-election", "paxos-proof", "paxos-votes"})
     void killedMutantWithQuorumsIsNotProved(String sample) {
         assertKilledMutantsAreRejected(sample);
+    }
+
+    /// Each attempt takes up to two minutes, so the seed selects a few of the mutants.
+    @ParameterizedTest
+    @ValueSource(strings = {"paxos", "multi-paxos", "raft", "kv-core"})
+    void killedMutantOfASystemIsNotProved(String sample) {
+        var original = Loader.load(sample);
+        var theorem =
+                SystemProofsTest.THEOREMS
+                        .lines()
+                        .filter(it -> it.startsWith(sample + ","))
+                        .findFirst()
+                        .orElseThrow();
+        var claims = Values.tail(List.of(theorem.split("[, ]+")));
+        var mutants = new ArrayList<>(Mutator.mutants(original));
+        Collections.shuffle(mutants, new Random(Seeds.of(0)));
+        int remaining = Integer.getInteger("proofs.mutants", 3);
+        for (var mutant : mutants) {
+            try {
+                var model = Loader.recompile(original.model(), mutant.sources());
+                if (search(
+                                Prover.modelWithProofOnlyClaims(model)
+                                        .within(Map.of(), Optional.empty())
+                                        .claiming(claims))
+                        instanceof Verdict.Violated) {
+                    assertSolverRejects(model, mutant.place() + " " + mutant.what());
+                    if (--remaining == 0) {
+                        return;
+                    }
+                }
+            } catch (LoadException _) {
+                // The mutant does not compile.
+            }
+        }
+        assertEquals(0, remaining, "too few mutants violate the theorem");
     }
 
     private static void assertKilledMutantsAreRejected(String sample) {
@@ -66,17 +108,17 @@ class MutantProofsTest {
     }
 
     private static boolean isUnsafe(Loaded model) {
-        var verdict =
-                Checker.check(
-                                model.model().within(Map.of(), Optional.empty()),
-                                Plan.DEFAULT
-                                        .withWorkers(1)
-                                        .withDeadlock(false)
-                                        .withMaxStates(MAX_STATES),
-                                new Control(),
-                                _ -> {})
-                        .verdict();
+        var verdict = search(model.model().within(Map.of(), Optional.empty()));
         return verdict instanceof Verdict.Violated || verdict instanceof Verdict.Failed;
+    }
+
+    private static Verdict search(Instance instance) {
+        return Checker.check(
+                        instance,
+                        Plan.DEFAULT.withWorkers(1).withDeadlock(false).withMaxStates(MAX_STATES),
+                        new Control(),
+                        _ -> {})
+                .verdict();
     }
 
     /// All claims are required, so none is dropped because a sampled state violates it.

@@ -64,7 +64,7 @@ class ProofsTest {
     }
 
     /// The solver must reject the bug by itself, so the search for a counterexample is off.
-    private static void assertSolverRejects(Loaded model) {
+    static void assertSolverRejects(Loaded model) {
         var report = prove(model, ProofRequest.DEFAULT.withCounterexampleSearch(false));
         var outcome = assertInstanceOf(ProofOutcome.Undecided.class, report.outcome());
         assertEquals(ProofOutcome.Undecided.Cause.SOLVER, outcome.cause());

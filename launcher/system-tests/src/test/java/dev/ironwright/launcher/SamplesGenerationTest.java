@@ -74,6 +74,7 @@ class SamplesGenerationTest {
                     Map.entry("leader-vote", ""),
                     Map.entry("lock", ""),
                     Map.entry("lock-ring", ""),
+                    Map.entry("kv-core", ""),
                     Map.entry("lock-server", ""),
                     Map.entry("log-shipping", ""),
                     Map.entry("paxos", "acceptors=2"),

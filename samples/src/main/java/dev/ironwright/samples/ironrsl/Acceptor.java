@@ -3,6 +3,7 @@ package dev.ironwright.samples.ironrsl;
 import static dev.ironwright.protocols.Values.replace;
 
 import dev.ironwright.protocols.Copyable;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ public record Acceptor(
 
     /// Returns whether the log has room for a batch in slot `opn`. Later slots do not count,
     /// because they cannot be truncated before this one is decided.
+    @Opaque
     boolean hasRoomFor(RequestBatch batch, long opn, Parameters parameters) {
         long limit = parameters.maxLogBytes();
         // The number of slots already bounds small batches, which saves a scan of the log.
@@ -82,6 +84,7 @@ public record Acceptor(
     }
 
     /// The slot that a quorum is known to have reached.
+    @Opaque
     long nthHighestCheckpoint(int n) {
         var highestFirst = new ArrayList<>(lastCheckpointedOperation);
         highestFirst.sort(Collections.reverseOrder());

@@ -4,6 +4,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.KeyValueQuota;
 import dev.ironwright.protocols.KeyValueTable;
 import dev.ironwright.protocols.KeyValueTransaction;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.SessionTable;
 
 import java.util.Map;
@@ -20,6 +21,7 @@ public enum Application {
     CUSTOM;
 
     /// The immutable state of a replicated application.
+    @Opaque
     public sealed interface State {
 
         /// Executes one request.
@@ -277,6 +279,7 @@ public enum Application {
     }
 
     /// Returns the request that a model client sends under a sequence number.
+    @Opaque
     String request(int client, long seqno) {
         return switch (this) {
             case COUNTER -> "increment";

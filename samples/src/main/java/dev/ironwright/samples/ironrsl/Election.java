@@ -7,6 +7,7 @@ import static dev.ironwright.protocols.Values.plus;
 
 import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
 
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.Set;
 /// @param currentViewSuspectors the replicas known to suspect the view
 /// @param requestsReceivedThisEpoch unexecuted requests received in this epoch
 /// @param requestsReceivedPrevEpochs unexecuted requests received earlier
+@Opaque
 public record Election(
         Ballot currentView,
         Set<Integer> currentViewSuspectors,

@@ -2,6 +2,7 @@ package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.samples.ironrsl.RslMessage.AppStateSupply;
 
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ public record Executor(
     /// The executor and the replies after running a batch, before the reply cache is updated.
     record Executed(Executor executor, RequestBatch batch, List<Reply> replies) {}
 
+    /// The state of the application after a batch, and its replies.
+    record BatchResult(Application.State state, List<Reply> replies) {}
+
     static Executor initial(Application.State app) {
         return new Executor(app, 0, new Ballot(0, 0), Optional.empty(), ReplyCache.EMPTY);
     }
@@ -43,16 +47,24 @@ public record Executor(
 
     /// Executes the requests of a decided batch in order.
     Executed execute(OutstandingOperation next) {
+        var result = run(app, next.v());
+        var bal = Ballot.later(maxBalReflected, next.bal());
+        var after =
+                new Executor(result.state(), opsComplete + 1, bal, Optional.empty(), replyCache);
+        return new Executed(after, next.v(), result.replies());
+    }
+
+    /// Applies a batch to a state, as a single machine would.
+    @Opaque
+    static BatchResult run(Application.State app, RequestBatch batch) {
         var state = app;
         var replies = new ArrayList<Reply>();
-        for (var request : next.v().requests()) {
+        for (var request : batch.requests()) {
             var answered = state.answer(request);
             state = answered.state();
             replies.add(answered.reply());
         }
-        var bal = Ballot.later(maxBalReflected, next.bal());
-        var after = new Executor(state, opsComplete + 1, bal, Optional.empty(), replyCache);
-        return new Executed(after, next.v(), replies);
+        return new BatchResult(state, replies);
     }
 
     /// The reply that answers this request, if the replica remembers one.

@@ -19,8 +19,8 @@ import java.util.stream.LongStream;
 @KeyValueService(when = "application=key_value", transactions = true)
 @Replicated(Replacement.class)
 @CompatibleCode(
-        current = "9b0c7d777f7940d6",
-        earlier = {"e7d63a37603bcf96", "d0a7c612e958c472"})
+        current = "6959f680a9ab3da5",
+        earlier = {"e7d63a37603bcf96", "d0a7c612e958c472", "9b0c7d777f7940d6"})
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
                 SchedulerActions,

@@ -3,8 +3,10 @@ package dev.ironwright.samples.ironrsl;
 import com.google.common.collect.ImmutableSet;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +26,9 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
         }
 
         LearnerTuple hearing(HostId sender) {
-            var senders = new ImmutableSet.Builder<HostId>().addAll(received2bMessageSenders);
-            return new LearnerTuple(senders.add(sender).build(), candidateLearnedValue);
+            var senders = new LinkedHashSet<>(received2bMessageSenders);
+            senders.add(sender);
+            return new LearnerTuple(senders, candidateLearnedValue);
         }
     }
 
@@ -70,11 +73,17 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
     /// then replaces. 0 means no limit.
     Learner limitedBefore(long opn, long maxBytes) {
         if (maxBytes == 0) return this;
+        return oldestToKeep(opn, maxBytes).map(this::forgetOperationsBefore).orElse(this);
+    }
+
+    /// Returns the newest slot at which the batches before `opn` exceed the limit.
+    @Opaque
+    private Optional<Long> oldestToKeep(long opn, long maxBytes) {
         long total = 0;
         for (var slot : Persistent.copyOf(unexecutedLearnerState).descendingMap().entrySet()) {
             if (slot.getKey() < opn) total += slot.getValue().candidateLearnedValue().bytes();
-            if (total > maxBytes) return forgetOperationsBefore(slot.getKey());
+            if (total > maxBytes) return Optional.of(slot.getKey());
         }
-        return this;
+        return Optional.empty();
     }
 }

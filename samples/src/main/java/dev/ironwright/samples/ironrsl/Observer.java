@@ -7,6 +7,7 @@ import static dev.ironwright.protocols.Values.union;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.history.History;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
@@ -22,6 +23,7 @@ import java.util.Set;
 /// @param cachedReplySent whether a reply was sent from the cache
 /// @param history the invocations and responses, with one lane per request because clients
 ///   pipeline
+@Opaque
 public record Observer(
         Set<String> misplaced,
         boolean watchCache,

@@ -3,6 +3,7 @@ package dev.ironwright.samples.ironrsl;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Exploring;
 import dev.ironwright.protocols.KeyValueQuota;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Range;
 import dev.ironwright.protocols.Running;
@@ -79,6 +80,7 @@ public record Parameters(
     }
 
     /// Returns the text that the log holds for a client's request.
+    @Opaque
     String logged(String request) {
         return application == Application.KEY_VALUE
                 ? new KeyValueQuota(maxStoreBytes).attachTo(request)
@@ -104,18 +106,21 @@ public record Parameters(
     }
 
     /// True when it is this replica's turn to be asked for its state.
+    @Opaque
     boolean asksForState(int replica, int replicas, long clock) {
         long turn = clock / heartbeatPeriod % catchUpPause;
         return catchesUp && turn == (long) replica * catchUpPause / replicas;
     }
 
     /// The state of the application that every replica starts with.
+    @Opaque
     Application.State initialState() {
         return application.initialize(rememberedClients);
     }
 
     /// The caches that a replica may have after it made these replies, if the state of its application
     /// does not remember them.
+    @Opaque
     List<ReplyCache> caches(ReplyCache old, List<Reply> replies) {
         if (rememberedClients > 0) return List.of(old);
         return cacheForgets ? old.anyWith(replies) : List.of(old.with(replies));

@@ -17,10 +17,6 @@ final class Persistent {
 
     /// The entries from this key on.
     static <K extends Comparable<? super K>, V> TreePMap<K, V> from(K first, Map<K, V> map) {
-        var left = copyOf(map);
-        while (!left.isEmpty() && left.firstKey().compareTo(first) < 0) {
-            left = left.minusFirstEntry();
-        }
-        return left;
+        return copyOf(map).tailMap(first);
     }
 }

@@ -5,6 +5,7 @@ import static dev.ironwright.protocols.Values.put;
 
 import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.samples.ironrsl.RslMessage.Message1b;
 
@@ -73,6 +74,12 @@ public record Proposer(
 
     /// A request whose reply the state of the application remembers need not be noted here.
     Proposer leavingTo(Application.State app, RequestBatch executed) {
+        return with(
+                Proposer::highestSeqnoRequestedByClientThisView, unansweredSeqnos(app, executed));
+    }
+
+    @Opaque
+    private Map<HostId, Long> unansweredSeqnos(Application.State app, RequestBatch executed) {
         var left = Persistent.copyOf(highestSeqnoRequestedByClientThisView);
         for (var request : executed.requests()) {
             var client = request.client();
@@ -88,7 +95,7 @@ public record Proposer(
                 left = left.minus(client);
             }
         }
-        return with(Proposer::highestSeqnoRequestedByClientThisView, left);
+        return left;
     }
 
     /// Phase 1a: starts the ballot that is its current view, with all requests that wait.
@@ -135,6 +142,7 @@ public record Proposer(
     }
 
     /// True when there is a vote for a later slot, so that the next one must not stay empty.
+    @Opaque
     boolean existVotesAfterNextSlot() {
         return received1bPackets.values().stream()
                 .map(promise -> Persistent.copyOf(promise.votes()))

@@ -1,6 +1,7 @@
 package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Opaque;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -10,6 +11,7 @@ import java.util.Optional;
 
 /// Caches one reply per client, to avoid executing retries. Safety does not depend on the
 /// cache, so entries may be evicted or omitted.
+@Opaque
 public record ReplyCache(Map<HostId, Reply> replies) {
 
     static final ReplyCache EMPTY = new ReplyCache(Map.of());

@@ -1,10 +1,12 @@
 package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Opaque;
 
 import java.util.List;
 
 /// A command for the [Application], identified by its client and sequence number.
+@Opaque
 public record Request(HostId client, long seqno, String request) {
 
     /// The approximate size of a request without its text.

@@ -1,8 +1,11 @@
 package dev.ironwright.samples.ironrsl;
 
+import dev.ironwright.protocols.Opaque;
+
 import java.util.List;
 
 /// The requests decided in one log slot. An empty batch is a no-op that fills a gap.
+@Opaque
 public record RequestBatch(List<Request> requests) {
 
     long bytes() {

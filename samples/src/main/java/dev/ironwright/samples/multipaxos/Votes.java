@@ -21,7 +21,7 @@ public record Votes(Map<Integer, Vote> bySlot) {
 
         /// Returns the command that this leader's client submits.
         static Command of(HostId leader) {
-            return values()[leader.index()];
+            return values()[leader.index() % values().length];
         }
     }
 

@@ -23,7 +23,7 @@ public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> 
 
         /// The proposed values.
         public List<Value> values() {
-            return List.of(Value.values()).subList(0, proposers);
+            return List.of(Value.values()).subList(0, Math.min(proposers, Value.values().length));
         }
 
         /// The learners by number.

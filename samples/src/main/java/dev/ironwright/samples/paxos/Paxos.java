@@ -19,6 +19,7 @@ import java.util.stream.StreamSupport;
 /// the proposer proposes the value of the latest reported vote, or its own value if there is
 /// none. A value is chosen when a majority votes for it in one ballot, and a learner learns it
 /// by receiving those votes.
+@CompatibleCode(current = "26b360cd77d5aefe", earlier = "94060041ff48cba8")
 public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
 
     /// The bounds of the search.
@@ -171,7 +172,8 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     }
 
     private static Proposer proposer(int index) {
-        return new Proposer(Value.values()[index], 0, Set.of(), Optional.empty(), false);
+        var wants = Value.values()[index % Value.values().length];
+        return new Proposer(wants, 0, Set.of(), Optional.empty(), false);
     }
 
     private static int majority(Local at) {

@@ -20,7 +20,7 @@ public record Log(List<Entry> entries) {
 
         /// Returns the command that this server's client submits.
         static Command of(HostId server) {
-            return values()[server.index()];
+            return values()[server.index() % values().length];
         }
     }
 

@@ -1,0 +1,146 @@
+package dev.ironwright.samples.kvcore;
+
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.Proof;
+import dev.ironwright.protocols.ProofOnly;
+import dev.ironwright.samples.ironkv.Ack;
+import dev.ironwright.samples.kvcore.KvCore.CarriedIsUnowned;
+import dev.ironwright.samples.kvcore.KvCore.CarrierHasTheValue;
+import dev.ironwright.samples.kvcore.KvCore.Delegate;
+import dev.ironwright.samples.kvcore.KvCore.Host;
+import dev.ironwright.samples.kvcore.KvCore.NoKeyIsLost;
+import dev.ironwright.samples.kvcore.KvCore.OneCarrier;
+import dev.ironwright.samples.kvcore.KvCore.OneOwner;
+import dev.ironwright.samples.kvcore.KvCore.OwnerHasTheValue;
+import dev.ironwright.samples.kvcore.KvCore.RefinesOneMap;
+import dev.ironwright.samples.kvcore.KvCore.UnreceivedIsKept;
+
+/// The proof that each key is in exactly one place, for any number of hosts and keys.
+///
+/// A key moves from its owner into a delegation, and from there to the receiver. The network keeps
+/// and duplicates delegations, so the lemmas show that sequence numbers let each take effect once.
+@ProofOnly
+@Proof(of = RefinesOneMap.class)
+@Proof(
+        of = NoKeyIsLost.class,
+        uses = {KvCoreLemmas.ReceivedWasSent.class, KvCoreLemmas.NumbersAreUnique.class})
+@Proof(of = OneOwner.class, uses = CarriedIsUnowned.class)
+@Proof(
+        of = CarriedIsUnowned.class,
+        uses = {
+            OneOwner.class,
+            KvCoreLemmas.OneCarrierNumber.class,
+            KvCoreLemmas.UnackedWasSent.class
+        })
+@Proof(
+        of = OneCarrier.class,
+        followsFrom = {KvCoreLemmas.OneCarrierNumber.class, KvCoreLemmas.NumbersAreUnique.class})
+@Proof(
+        of = UnreceivedIsKept.class,
+        uses = {KvCoreLemmas.AckedWasReceived.class, KvCoreLemmas.UnackedWasSent.class})
+@Proof(
+        of = OwnerHasTheValue.class,
+        uses = {
+            OneOwner.class,
+            CarriedIsUnowned.class,
+            CarrierHasTheValue.class,
+            KvCoreLemmas.StoresOnlyOwned.class,
+            KvCoreLemmas.CarriesOnlyRange.class
+        })
+@Proof(
+        of = CarrierHasTheValue.class,
+        uses = {CarriedIsUnowned.class, OwnerHasTheValue.class, KvCoreLemmas.UnackedWasSent.class})
+interface KvCoreLemmas {
+
+    private static boolean haveSameNumber(Packet<Delegate> one, Packet<Delegate> other) {
+        return one.source().equals(other.source())
+                && one.destination().equals(other.destination())
+                && one.message().seqno() == other.message().seqno();
+    }
+
+    /// A retransmission is a copy of a packet.
+    @Proof
+    record UnackedWasSent(At<Host> sender, HostId host, Packets<Delegate> sent)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            return sender.state().to(host).unacked().values().stream()
+                    .allMatch(it ->
+                            sent.stream().anyMatch(new Packet<>(sender.id(), host, it)::equals));
+        }
+    }
+
+    /// A sender knows the numbers that it has used.
+    @Proof(uses = UnackedWasSent.class)
+    record NumberWasUsed(Packet<Delegate> packet, Hosts<Host> hosts) implements Invariant {
+        @Override
+        public boolean holds() {
+            return packet.message().seqno()
+                    <= hosts.state(packet.source()).to(packet.destination()).last();
+        }
+    }
+
+    /// A receiver is not ahead of its sender.
+    @Proof(uses = NumberWasUsed.class)
+    record ReceivedWasSent(At<Host> sender, At<Host> receiver) implements Invariant {
+        @Override
+        public boolean holds() {
+            return receiver.state().lastFrom(sender.id())
+                    <= sender.state().to(receiver.id()).last();
+        }
+    }
+
+    /// Only received messages are acknowledged.
+    @Proof
+    record AckedWasReceived(Packet<Ack> ack, Hosts<Host> hosts) implements Invariant {
+        @Override
+        public boolean holds() {
+            return ack.message().seqno() <= hosts.state(ack.source()).lastFrom(ack.destination());
+        }
+    }
+
+    /// A number identifies a message on its channel.
+    @Proof(uses = {NumberWasUsed.class, UnackedWasSent.class})
+    record NumbersAreUnique(Packet<Delegate> one, Packet<Delegate> other) implements Invariant {
+        @Override
+        public boolean holds() {
+            return !haveSameNumber(one, other) || one.equals(other);
+        }
+    }
+
+    /// The unreceived delegations of a key have one number.
+    @Proof(uses = {CarriedIsUnowned.class, UnackedWasSent.class})
+    record OneCarrierNumber(
+            int key, Packet<Delegate> one, Packet<Delegate> other, Hosts<Host> hosts)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            return !KvCore.carries(one, key, hosts)
+                    || !KvCore.carries(other, key, hosts)
+                    || haveSameNumber(one, other);
+        }
+    }
+
+    /// A delegation has values only for its range.
+    @Proof(uses = UnackedWasSent.class)
+    record CarriesOnlyRange(Packet<Delegate> packet) implements Invariant {
+        @Override
+        public boolean holds() {
+            return packet.message().table().keySet().stream().allMatch(packet.message()::covers);
+        }
+    }
+
+    /// A host stores only keys that it owns.
+    @Proof(uses = CarriesOnlyRange.class)
+    record StoresOnlyOwned(int key, At<Host> host) implements Invariant {
+        @Override
+        public boolean holds() {
+            return !host.state().table().containsKey(key) || KvCore.owns(host, key);
+        }
+    }
+}
