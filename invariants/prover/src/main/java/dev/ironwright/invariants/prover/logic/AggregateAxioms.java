@@ -112,6 +112,10 @@ public final class AggregateAxioms {
                             Terms.less(Terms.ONE, aggregate),
                             Terms.atMost(aggregate, Terms.ONE)));
         }
+        addComparisons(family, set);
+    }
+
+    private void addComparisons(Family family, Member set) {
         var matchingUniverses =
                 universes.stream()
                         .filter(universe ->

@@ -92,17 +92,7 @@ final class Statements {
         return switch (statement) {
             case BlockTree block -> executeAll(block.getStatements(), bindings, continuation);
             case EmptyStatementTree _ -> continuation.apply(bindings);
-            case VariableTree variable ->
-                    variable.getInitializer() == null
-                            ? continuation.apply(
-                                    bindings.with(sources.elementOf(variable), Marker.UNDEFINED))
-                            : resolve(
-                                    sources.elementOf(variable),
-                                    assign(
-                                            sources.elementOf(variable),
-                                            variable.getInitializer(),
-                                            bindings),
-                                    continuation);
+            case VariableTree variable -> declare(variable, bindings, continuation);
             case ReturnTree exit when exit.getExpression() != null ->
                     expressions.evaluate(exit.getExpression(), bindings);
             case IfTree choice ->
@@ -164,6 +154,17 @@ final class Statements {
                     new UnsupportedConstructException(
                             "a " + Expressions.kindName(statement) + " statement");
         };
+    }
+
+    private Value declare(
+            VariableTree declaration, Bindings bindings, Function<Bindings, Value> continuation) {
+        var variable = sources.elementOf(declaration);
+        return declaration.getInitializer() == null
+                ? continuation.apply(bindings.with(variable, Marker.UNDEFINED))
+                : resolve(
+                        variable,
+                        assign(variable, declaration.getInitializer(), bindings),
+                        continuation);
     }
 
     private Value jump(StatementTree statement, Bindings bindings) {

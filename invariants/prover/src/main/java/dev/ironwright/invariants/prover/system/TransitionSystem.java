@@ -1,12 +1,9 @@
 package dev.ironwright.invariants.prover.system;
 
-import dev.ironwright.invariants.prover.library.ModellingMethods;
-import dev.ironwright.invariants.prover.library.Outcomes;
 import dev.ironwright.invariants.prover.library.Outcomes.Certainty;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.Evaluator;
-import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Rejections;
@@ -17,17 +14,7 @@ import dev.ironwright.invariants.prover.value.UnknownValues;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Marker;
-import dev.ironwright.invariants.prover.value.Value.OptionalValue;
-import dev.ironwright.protocols.Ghost;
-import dev.ironwright.protocols.HostAction;
-import dev.ironwright.protocols.HostSharedAction;
-import dev.ironwright.protocols.Hosts;
-import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Protocol;
-import dev.ironwright.protocols.ReadHosts;
-import dev.ironwright.protocols.ReadInbox;
-import dev.ironwright.protocols.Receive;
-import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Model;
@@ -41,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// The initial states and the steps of a protocol or a specification, for symbolic bounds.
 /// Constraints, step constraints and capacities are ignored, which only adds executions.
@@ -178,10 +164,6 @@ public final class TransitionSystem {
         return initialStates.hostState(role, index);
     }
 
-    private Value contextOf(Role role, Value hostId) {
-        return new Value.Internal(new Layout.HostContext(layout, role, hostId));
-    }
-
     /// Returns the distinct packets whose messages have a type.
     SymbolicCollection packets(SymbolicState state, Class<?> messageType) {
         return state.network()
@@ -208,7 +190,12 @@ public final class TransitionSystem {
     public Term anySuccessor(
             SymbolicState state, String stepName, Function<SymbolicState, Term> condition) {
         return Rejections.recover(
-                () -> translateStep(state, stepName, Certainty.POSSIBLE, condition),
+                () ->
+                        anyStep(
+                                state,
+                                stepName,
+                                Certainty.POSSIBLE,
+                                it -> condition.apply(it.after())),
                 () -> Terms.FALSE);
     }
 
@@ -233,207 +220,25 @@ public final class TransitionSystem {
     /// Like [#anySuccessor], but true only if the real code has such a step, whatever order its collections have.
     Term anyCertainSuccessor(
             SymbolicState state, String stepName, Function<SymbolicState, Term> condition) {
-        return translateStep(state, stepName, Certainty.CERTAIN, condition);
+        return anyStep(state, stepName, Certainty.CERTAIN, it -> condition.apply(it.after()));
     }
 
-    private Term translateStep(
+    /// Returns the condition that the named step can go in a way that satisfies a condition.
+    Term anyStep(
             SymbolicState state,
             String stepName,
             Certainty certainty,
-            Function<SymbolicState, Term> condition) {
+            Function<SymbolicStep, Term> condition) {
         var environmentStep = EnvironmentSteps.of(this).get(stepName);
         if (environmentStep != null) {
             return environmentStep
                     .apply(state)
-                    .anyMatch(successor -> condition.apply(SymbolicState.of(successor)));
+                    .anyMatch(it ->
+                            condition.apply(SymbolicStep.ofEnvironment(SymbolicState.of(it))));
         }
         var type = model.action(stepName).orElseThrow();
-        return evaluator
-                .sources()
-                .locatedAt(
-                        type.record(),
-                        () ->
-                                domains.actionsOf(type, state.shared())
-                                        .flatMap(action ->
-                                                type.isOfNoHost()
-                                                        ? globalSteps(
-                                                                type, action, state, certainty)
-                                                        : hostSteps(type, action, state, certainty))
-                                        .anyMatch(successor ->
-                                                condition.apply(SymbolicState.of(successor))));
-    }
-
-    private SymbolicCollection globalSteps(
-            ActionType type, Value action, SymbolicState state, Certainty certainty) {
-        var outcome =
-                type.other()
-                        .map(stateClass ->
-                                evaluator.call(
-                                        action,
-                                        ReadHosts.class,
-                                        "step",
-                                        state.shared(),
-                                        Value.composite(
-                                                Hosts.class,
-                                                state.hostsOf(layout.role(stateClass)))))
-                        .orElseGet(() ->
-                                evaluator.call(action, SharedAction.class, "step", state.shared()));
-        return Outcomes.movesOf(outcome, state.shared(), certainty)
-                .map(move -> {
-                    if (layout.initialGhost().isPresent()
-                            || !move.field(1).elements().isEmpty().isTrue()
-                            || writes(move)) {
-                        throw new UnsupportedConstructException(
-                                "an action without a host that sends, writes, or is observed by"
-                                        + " ghost variables");
-                    }
-                    return state.withShared(move.field(0)).asValue();
-                });
-    }
-
-    private SymbolicCollection hostSteps(
-            ActionType type, Value action, SymbolicState state, Certainty certainty) {
-        var role = layout.role(type.state());
-        var actionInterface = hostActionInterfaceOf(type);
-        return state.hostsOf(role)
-                .flatMap(host -> {
-                    var hostId = host.field(0);
-                    var hostState = host.field(1);
-                    var context = contextOf(role, hostId);
-                    return inputsOf(type, action, state, hostId)
-                            .flatMap(input -> {
-                                var outcome =
-                                        actionInterface == HostAction.class
-                                                ? evaluator.call(
-                                                        action,
-                                                        actionInterface,
-                                                        "step",
-                                                        hostState,
-                                                        context)
-                                                : evaluator.call(
-                                                        action,
-                                                        actionInterface,
-                                                        "step",
-                                                        hostState,
-                                                        input,
-                                                        context);
-                                var receivedPacket =
-                                        actionInterface == Receive.class ? input : Marker.UNDEFINED;
-                                return Outcomes.movesOf(outcome, hostState, certainty)
-                                        .map(move -> {
-                                            var movedState =
-                                                    state.withHostState(
-                                                                    role,
-                                                                    Role.indexOf(hostId),
-                                                                    hostState,
-                                                                    move.field(0))
-                                                            .withShared(
-                                                                    sharedAfter(type, move, state));
-                                            return communicate(
-                                                            movedState,
-                                                            action,
-                                                            hostId,
-                                                            receivedPacket,
-                                                            move.field(1).elements())
-                                                    .asValue();
-                                        });
-                            });
-                });
-    }
-
-    private static Class<?> hostActionInterfaceOf(ActionType type) {
-        var interfaces =
-                Stream.<Class<?>>of(
-                                HostAction.class,
-                                Receive.class,
-                                ReadInbox.class,
-                                HostSharedAction.class)
-                        .filter(actionInterface -> actionInterface.isAssignableFrom(type.record()))
-                        .toList();
-        if (interfaces.size() != 1 || type.other().isPresent()) {
-            throw new UnsupportedConstructException(
-                    "the kind of the action " + type.name(), "Only check can explore it.");
-        }
-        return interfaces.getFirst();
-    }
-
-    /// Returns the possible values of the argument that follows the host's state.
-    private SymbolicCollection inputsOf(
-            ActionType type, Value action, SymbolicState state, Value hostId) {
-        if (type.message().isEmpty()) {
-            return SymbolicCollection.of(state.shared());
-        }
-        var packets = packetsTo(state, type.message().get(), hostId);
-        if (Receive.class.isAssignableFrom(type.record())) {
-            return packets;
-        }
-        var readPackets =
-                packets.filter(packet ->
-                        evaluator
-                                .call(
-                                        action,
-                                        ReadInbox.class,
-                                        "reads",
-                                        packet.field(SymbolicNetwork.MESSAGE_FIELD))
-                                .condition());
-        return SymbolicCollection.of(Value.composite(Inbox.class, hostId, readPackets.evaluated()));
-    }
-
-    private static boolean writes(Value move) {
-        return !((OptionalValue) move.field(2)).isPresent().isFalse();
-    }
-
-    private static Value sharedAfter(ActionType type, Value move, SymbolicState state) {
-        if (!writes(move)) {
-            return state.shared();
-        }
-        var write = (OptionalValue) move.field(2);
-        if (type.shared().isEmpty()
-                || !ModellingMethods.isInstance(write.content(), type.shared().get()).isTrue()) {
-            throw new UnsupportedConstructException(
-                    "a write of anything but the action's shared variables");
-        }
-        return Choices.merge(write.isPresent(), write.content(), state.shared());
-    }
-
-    /// Applies a host's step to the network and to the ghost variables.
-    private SymbolicState communicate(
-            SymbolicState state,
-            Value action,
-            Value hostId,
-            Value receivedPacket,
-            SymbolicCollection sends) {
-        var sentPackets = SymbolicNetwork.sentBy(hostId, sends);
-        messageClasses.register(sentPackets);
-        SymbolicNetwork.requireDestinations(sentPackets, layout);
-        var received =
-                new OptionalValue(Terms.truth(receivedPacket != Marker.UNDEFINED), receivedPacket);
-        var step = Value.composite(Ghost.HostStep.class, hostId, action, received, sentPackets);
-        var nextGhost =
-                layout.initialGhost()
-                        .map(initialGhost ->
-                                Choices.branch(
-                                        evaluator
-                                                .call(initialGhost, Ghost.class, "sees", step)
-                                                .condition(),
-                                        () ->
-                                                evaluator.call(
-                                                        state.ghost(), Ghost.class, "after", step),
-                                        state::ghost))
-                        .orElse(Marker.UNDEFINED);
-        ghostClass().ifPresent(type -> requireClass(nextGhost, type));
-        return state.withGhost(nextGhost)
-                .withNetwork(state.network().after(receivedPacket, sentPackets));
-    }
-
-    /// An arbitrary state has ghost variables of the initial class, so every step must keep it.
-    private static void requireClass(Value ghost, Class<?> initialClass) {
-        if (ghost != Marker.UNDEFINED
-                && !ModellingMethods.isInstance(ghost, initialClass).isTrue()) {
-            throw new UnsupportedConstructException(
-                    "ghost variables that change their class",
-                    "Make the ghost one record, with a component of the sealed type.");
-        }
+        var steps = new ActionSteps(this, messageClasses, type, state, certainty);
+        return evaluator.sources().locatedAt(type.record(), () -> steps.anyMatch(condition));
     }
 
     /// Returns the condition that two states are equal, except for the order of packets.

@@ -282,13 +282,10 @@ public final class UnknownValues {
         if (OpaqueTypes.isOpaque(valueClass)) {
             return new Scalar(scalars.at(path, false), OpaqueTypes.rootOf(valueClass));
         }
-        if (valueClass.isEnum() && UnknownCalls.isCallFunction(prefix) && !path.contains(".each")) {
-            // No invariant can state the range of a result.
-            var ordinal = scalars.at(path, false);
-            var isValid = Terms.below(ordinal, Term.number(valueClass.getEnumConstants().length));
-            return new Scalar(Terms.conditional(isValid, ordinal, Terms.ZERO), valueClass);
+        if (valueClass.isEnum()) {
+            return new Scalar(ordinalAt(path, valueClass, scalars), valueClass);
         }
-        if (valueClass.isEnum() || SCALAR_CLASSES.contains(valueClass)) {
+        if (SCALAR_CLASSES.contains(valueClass)) {
             return new Scalar(scalars.at(path, valueClass == Boolean.class), valueClass);
         }
         var role = rolesByPath.get(path);
@@ -332,6 +329,22 @@ public final class UnknownValues {
                 || isSealedField) {
             return collections.at(path, type);
         }
+        return rejectType(type, path);
+    }
+
+    /// Limits the result of a call to the constants, because no invariant can. A row keeps plain columns.
+    private Term ordinalAt(String path, Class<?> enumClass, ScalarSource scalars) {
+        var ordinal = scalars.at(path, false);
+        if (!UnknownCalls.isCallFunction(ordinal.name())) {
+            return ordinal;
+        }
+        return Terms.conditional(
+                Terms.below(ordinal, Term.number(enumClass.getEnumConstants().length)),
+                ordinal,
+                Terms.ZERO);
+    }
+
+    private static Value rejectType(Type type, String path) {
         return Rejections.rejectOnce(
                 new UnsupportedConstructException(
                         "the type %s of %s"
