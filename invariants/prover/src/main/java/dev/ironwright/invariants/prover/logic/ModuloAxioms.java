@@ -24,7 +24,9 @@ public final class ModuloAxioms {
 
         var facts = new ArrayList<Term>();
         facts.add(Terms.implies(Terms.less(Terms.ZERO, n), Terms.within(ofX, Terms.ZERO, n)));
-        for (var value : List.of(x, Terms.minus(x, n), Terms.plus(x, n))) {
+        // A call has cases for one turn in each direction, in which the function triggers nothing.
+        for (int turns = -2; turns <= 2; turns++) {
+            var value = Terms.plus(x, Terms.times(Term.number(turns), n));
             facts.add(Terms.implies(Terms.within(value, Terms.ZERO, n), Terms.equal(ofX, value)));
         }
         var period = Terms.implies(Terms.equal(y, Terms.plus(x, n)), Terms.equal(ofX, ofY));

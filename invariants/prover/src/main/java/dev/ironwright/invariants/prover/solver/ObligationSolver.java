@@ -185,7 +185,7 @@ public final class ObligationSolver {
             String name, List<Premise> premises, Term goal, Effort effort) {
         var tactics = new ArrayList<Tactic>();
         if (!ModuloAxioms.of(Values.append(formulasOf(premises), goal)).isEmpty()) {
-            tactics.add(Tactic.GUIDED);
+            tactics.addAll(List.of(Tactic.MARKED, Tactic.GUIDED));
         }
         if (effort == Effort.FULL) {
             tactics.addAll(List.of(Tactic.MARKED_STRICT, Tactic.SPANS));
