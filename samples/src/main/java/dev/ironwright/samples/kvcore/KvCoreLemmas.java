@@ -8,7 +8,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Proof;
 import dev.ironwright.protocols.ProofOnly;
-import dev.ironwright.samples.ironkv.Ack;
+import dev.ironwright.samples.kvcore.KvCore.Ack;
 import dev.ironwright.samples.kvcore.KvCore.CarriedIsUnowned;
 import dev.ironwright.samples.kvcore.KvCore.CarrierHasTheValue;
 import dev.ironwright.samples.kvcore.KvCore.Delegate;
