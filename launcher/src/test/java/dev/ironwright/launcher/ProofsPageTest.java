@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/// Follows the tutorial in `docs/proofs.md`.
+/// Follows the tutorials in `docs/proofs.md` and `docs/liveness-proofs.md`.
 class ProofsPageTest {
 
     private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
@@ -51,6 +51,34 @@ class ProofsPageTest {
         var faultySource = sourceWithLemmas.replace("at.index() == 0", "at.index() % 4 == 0");
         runCommand("check", faultySource, "Holds");
         runCommand("prove", faultySource, "Violated");
+    }
+
+    @Tag("integration")
+    @Test
+    void livenessTutorialLeadsFromALassoToAProof() throws IOException {
+        var page = Files.readString(Path.of("../docs/liveness-proofs.md"));
+        var blocks = JAVA_BLOCK.matcher(page).results().map(block -> block.group(1)).toList();
+        var file = Files.writeString(folder.resolve("Ring.java"), blocks.get(0));
+        assertTrue(Run.of("liveness", file.toString()).verdict().startsWith("Not live"));
+        assertLivenessProof(blocks.get(0), 16, "Work");
+
+        var fair = blocks.get(0).replace("Fair(Work.class)", "Fair(Forward.class)");
+        assertLivenessProof(fair, 78, "the system may stop short of the goal");
+        assertTrue(Run.of("liveness", file.toString()).verdict().startsWith("Holds"));
+
+        var withLemma = fair.replace("record ProbeReturns", blocks.get(1) + "record ProbeReturns");
+        assertLivenessProof(withLemma, 78, "these steps may repeat forever: Forward, Work");
+
+        var argument = page.substring(page.indexOf("Why ProbeReturns holds")).split("```", 2)[0];
+        assertLivenessProof(
+                withLemma.replace("LeadsTo {", "LeadsTo {" + blocks.get(2)), 0, argument);
+    }
+
+    private void assertLivenessProof(String source, int exit, String text) throws IOException {
+        var file = Files.writeString(folder.resolve("Ring.java"), source);
+        var run = Run.of("prove", file.toString(), "--liveness");
+        assertEquals(exit, run.exit(), run.out() + run.err());
+        assertTrue(collapseSpaces(run.out()).contains(collapseSpaces(text)), run.out());
     }
 
     private Run runCommand(String command, String source, String expectedVerdict)

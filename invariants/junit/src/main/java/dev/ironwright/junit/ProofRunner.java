@@ -25,7 +25,8 @@ record ProofRunner(
         Map<String, String> fixedBounds,
         Optional<Network> network,
         int seed,
-        Optional<Duration> timeLimit) {
+        Optional<Duration> timeLimit,
+        boolean includesLiveness) {
 
     void assertVerdict(String expectedVerdictText, Loaded loadedModel) {
         var expectedVerdict = ExpectedProofVerdict.parse(expectedVerdictText);
@@ -53,6 +54,7 @@ record ProofRunner(
     private ProofRequest createRequest() {
         var request =
                 ProofRequest.DEFAULT
+                        .withLiveness(includesLiveness)
                         .withProperties(propertyNames)
                         .withKeptMaximums(keptMaximums)
                         .withFixedBounds(fixedBounds)

@@ -39,6 +39,7 @@ public final class ProtocolProof {
     private List<String> keptMaximums = List.of();
     private String expectedVerdict = "proved";
     private int seed;
+    private boolean includesLiveness;
 
     private ProtocolProof(Class<?> protocolClass) {
         this.protocol = new ProtocolClass(protocolClass);
@@ -57,6 +58,12 @@ public final class ProtocolProof {
     /// Requires only the claims with these names. The other invariants serve as lemmas.
     public ProtocolProof property(String... claimNames) {
         propertyNames = List.of(claimNames);
+        return this;
+    }
+
+    /// Also proves all liveness claims.
+    public ProtocolProof liveness() {
+        includesLiveness = true;
         return this;
     }
 
@@ -115,7 +122,14 @@ public final class ProtocolProof {
         } catch (LoadException | MistakeException e) {
             throw new AssertionFailedError(FailureMessage.forModelError(protocol, e), e);
         }
-        new ProofRunner(propertyNames, keptMaximums, fixedBounds, network, seed, timeLimit)
+        new ProofRunner(
+                        propertyNames,
+                        keptMaximums,
+                        fixedBounds,
+                        network,
+                        seed,
+                        timeLimit,
+                        includesLiveness)
                 .assertVerdict(expectedVerdict, loadedModel);
     }
 

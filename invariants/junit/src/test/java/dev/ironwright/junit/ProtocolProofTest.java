@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.junit.lamps.Lamps;
 import dev.ironwright.junit.turnstile.Turnstile;
 
 import org.junit.jupiter.api.Tag;
@@ -43,6 +44,16 @@ class ProtocolProofTest {
         assertEquals("violated", failure.getActual().getValue());
 
         proof.expect("violated:OneTicket").run();
+    }
+
+    @Tag("integration")
+    @Test
+    void livenessIsProvedOnlyUnderFairness() {
+        ProtocolProof.of(Lamps.class).liveness().set("fair=true").run();
+        var failure =
+                assertThrows(
+                        AssertionFailedError.class, ProtocolProof.of(Lamps.class).liveness()::run);
+        assertTrue(failure.getMessage().startsWith("Not live: LightsUp"), failure::getMessage);
     }
 
     @Test

@@ -36,6 +36,7 @@ public record ProofJson(
         FailureDetails failureDetails,
         List<OpenObligationJson> openObligations,
         List<UnsupportedJson> unsupportedConstructs,
+        Optional<LivenessProofJson> liveness,
         List<String> assumedLemmas,
         List<WarningJson> warnings,
         List<String> validatedAt,
@@ -183,6 +184,7 @@ public record ProofJson(
                 failureDetails(modelName, document),
                 Json.mapToList(findings.failures(), it -> OpenObligationJson.of(modelName, it)),
                 Json.mapToList(findings.unsupported(), it -> UnsupportedJson.of(it, document)),
+                LivenessProofJson.of(modelName, report),
                 report.outcome() instanceof ProofOutcome.Conditional it
                         ? it.assumedNames()
                         : List.of(),

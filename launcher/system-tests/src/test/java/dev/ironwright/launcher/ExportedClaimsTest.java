@@ -182,4 +182,19 @@ class ExportedClaimsTest {
         assertEquals(moves, Files.exists(project().resolve("src/main/runtime/dev")));
         assertEquals(!moves, Files.exists(earlierFolder));
     }
+
+    @Test
+    void livenessProofIsRecordedButDoesNotCoverTheServers() throws IOException {
+        var source =
+                MODEL.replace("Invariant", "Eventually")
+                        .replace("number >= 0", "open")
+                        .replace(".mayStop()", ".mayStop().weaklyFair(Ask.class)");
+        var run = generate(source, "--liveness --format json");
+
+        var claim = run.json().getAsJsonArray("claims").get(0).getAsJsonObject();
+        assertEquals("proved", claim.get("status").getAsString(), run::toString);
+        assertFalse(claim.get("coversServers").getAsBoolean());
+        var readme = Files.readString(project().resolve("README.md"));
+        assertTrue(readme.contains("weak fairness of Ask"), readme);
+    }
 }

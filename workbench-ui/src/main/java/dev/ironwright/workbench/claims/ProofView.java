@@ -139,7 +139,8 @@ public final class ProofView extends ScrollPane {
                             "Proves the selected claims for any number of hosts, whatever bounds"
                                 + " are set for the search. Invariants that are not selected serve"
                                 + " as lemmas if they can be proved. Infer and prove finds its own"
-                                + " lemmas instead.",
+                                + " lemmas instead. Select a liveness claim to prove it under the"
+                                + " model's fairness.",
                             "quiet");
             case State.Running(var progressText) -> addText(progressText, "quiet");
             case State.Failed(var reason) -> addText(reason, "why-text");

@@ -45,6 +45,7 @@ public final class ProofViewModel {
     private final ObservableSet<String> selectedLemmaNames = FXCollections.observableSet();
 
     private final BooleanProperty assumesLemmas = new SimpleBooleanProperty();
+    private List<String> livenessNames = List.of();
 
     /// A `@Range` maximum that the user can let the proof assume.
     public record MaximumChoice(String boundName, long maximum, BooleanProperty isAssumed) {}
@@ -71,7 +72,7 @@ public final class ProofViewModel {
         job = new BackgroundJob<>(threads);
     }
 
-    /// The safety claims that can be selected.
+    /// The claims that can be selected. At first, the safety claims are.
     public ReadOnlyObjectProperty<List<Conjunct>> claimChoicesProperty() {
         return claimChoices.getReadOnlyProperty();
     }
@@ -100,10 +101,15 @@ public final class ProofViewModel {
 
     void showClaims(Loaded model) {
         clear();
+        livenessNames = ProofAttempt.livenessClaimNames(model.model());
+        var names = Values.concat(ProofAttempt.safetyClaimNames(model.model()), livenessNames);
         claimChoices.set(
-                ProofAttempt.safetyClaimNames(model.model()).stream()
-                        .map(name -> new Conjunct(name, new SimpleBooleanProperty(true)))
-                        .toList());
+                Values.map(
+                        names,
+                        it ->
+                                new Conjunct(
+                                        it,
+                                        new SimpleBooleanProperty(!livenessNames.contains(it)))));
         maximumChoices.set(
                 ProofAttempt.boundsWithMaximum(model.model()).stream()
                         .map(it ->
@@ -127,7 +133,11 @@ public final class ProofViewModel {
     /// Returns the request for the selected claims and maximums.
     public ProofRequest selectedRequest(boolean infersLemmas) {
         var selectedNames = InductionViewModel.selectedNames(claimChoices.get());
-        boolean areAllSelected = selectedNames.size() == claimChoices.get().size();
+        boolean areAllSelected =
+                selectedNames.equals(
+                        Values.filter(
+                                Values.map(claimChoices.get(), Conjunct::name),
+                                it -> !livenessNames.contains(it)));
         boolean isConditional = assumesLemmas.get() && !infersLemmas;
         return ProofRequest.DEFAULT
                 .withAssumedLemmas(isConditional)
@@ -153,6 +163,12 @@ public final class ProofViewModel {
             return;
         }
         var loadedModel = subject.loadedModel();
+        if (infersLemmas && ProofAttempt.requestsLiveness(loadedModel.model(), request)) {
+            state.set(
+                    new State.Failed(
+                            "Lemmas are inferred only for safety claims. Use Prove for liveness."));
+            return;
+        }
         var attempt = new ProofAttempt(loadedModel, request);
         state.set(new State.Running("preparing"));
         job.start(

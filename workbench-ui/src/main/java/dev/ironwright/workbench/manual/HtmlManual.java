@@ -32,6 +32,7 @@ public final class HtmlManual {
                     "checking",
                     "analysis",
                     "proofs",
+                    "liveness-proofs",
                     "window",
                     "running",
                     "cluster-configuration",

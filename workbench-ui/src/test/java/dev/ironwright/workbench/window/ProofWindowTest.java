@@ -96,6 +96,33 @@ class ProofWindowTest {
     }
 
     @Test
+    void selectedLivenessClaimIsProvedWithItsArgument() throws IOException {
+        var claim =
+                """
+                record Fills(At<Gate> gate, Bounds bounds) implements Eventually {
+                    public boolean holds() { return gate.state().visitors >= bounds.limit; }
+                }
+                """;
+        var fair = TURNSTILE.replace("new Gate(0)));", "new Gate(0))).roundRobin().mayStop();");
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            openProofTab(
+                    window, fair.replace("record WithinCapacity", claim + "record WithinCapacity"));
+            window.click("#keep-maximum-limit");
+            window.click("#prove-Fills");
+            window.click("#prove-claims");
+
+            var verdict = awaitVerdict(window);
+            assertTrue(
+                    verdict.startsWith("Proved: 3 claims") && verdict.contains("bound as rank"),
+                    verdict);
+            assertEquals(
+                    List.of(ClaimVerdict.PROVED, ClaimVerdict.PROVED, ClaimVerdict.PROVED),
+                    verdicts(window));
+            window.screenshot("proof-liveness");
+        }
+    }
+
+    @Test
     void violationAtLargerBoundsOpensAsATraceAtThoseBounds() throws IOException {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             openProofTab(window, TURNSTILE);

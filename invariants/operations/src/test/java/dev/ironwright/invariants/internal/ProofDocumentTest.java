@@ -198,7 +198,13 @@ class ProofDocumentTest {
                         List.of("limit >= 0"),
                         List.of("Integers do not overflow."),
                         List.of(),
-                        new ProofFindings(Optional.empty(), failures, List.of()),
+                        new ProofFindings(
+                                Optional.empty(),
+                                failures,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                Optional.empty()),
                         new ProofReport.Statistics(
                                 2, 1, 120, List.of("limit=3", "limit=40"), Duration.ZERO));
         return new ProofDocument(report, Turnstile.LOADED);

@@ -6,6 +6,7 @@ import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Reachable;
+import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
@@ -21,7 +22,10 @@ import java.util.Set;
 /// @param lemmas the other state invariants
 /// @param omittedClaims the reason why each remaining claim is not attempted, by name
 record ClaimSelection(
-        List<ClaimType> requiredClaims, List<ClaimType> lemmas, Map<String, String> omittedClaims) {
+        List<ClaimType> requiredClaims,
+        List<ClaimType> livenessClaims,
+        List<ClaimType> lemmas,
+        Map<String, String> omittedClaims) {
 
     private static final String NOT_REQUESTED = "not requested";
     private static final String GOAL = "a reachability goal";
@@ -61,25 +65,34 @@ record ClaimSelection(
         var lemmaNames = request.strategy().lemmaNames();
         var safetyClaims = Values.filter(model.claims(), SymbolicClaim::isSafetyClaim);
         var safetyNames = Values.map(safetyClaims, ClaimType::name);
-        if (safetyClaims.isEmpty()) {
+        var provableClaims =
+                Values.filter(
+                        model.claims(), it -> safetyClaims.contains(it) || it.is(Temporal.class));
+        var provableNames = Values.map(provableClaims, ClaimType::name);
+        var requested =
+                Values.filter(
+                        provableClaims,
+                        it ->
+                                propertyNames.contains(it.name())
+                                        || (safetyClaims.contains(it)
+                                                ? propertyNames.isEmpty()
+                                                : request.includesLiveness()));
+        if (requested.isEmpty() && propertyNames.isEmpty()) {
             throw new IllegalArgumentException(
                     "the model has no safety claims to prove; add a claim that implements"
                             + " Invariant");
         }
         for (var name : propertyNames) {
-            if (!safetyNames.contains(name)) {
+            if (!provableNames.contains(name)) {
                 var problem =
                         model.claim(name).isPresent()
-                                ? "only safety claims can be proved, and %s is not one"
+                                ? "only safety and liveness claims can be proved, and %s is not one"
                                 : "no such property: %s";
                 throw new IllegalArgumentException(
-                        problem.formatted(name) + "; choose one of " + safetyNames);
+                        problem.formatted(name) + "; choose one of " + provableNames);
             }
         }
-        var requested =
-                Values.filter(
-                        safetyClaims,
-                        claim -> propertyNames.isEmpty() || propertyNames.contains(claim.name()));
+
         var needed = plans.withLemmas(requested);
         var requiredClaims = request.strategy().assumesLemmas() ? requested : needed;
         var lemmas =
@@ -97,7 +110,15 @@ record ClaimSelection(
                                 && !claim.is(Constraint.class)
                                 && !claim.is(Final.class))
                 .forEach(claim -> omittedClaims.put(claim.name(), reasonToOmit(claim)));
-        return new ClaimSelection(requiredClaims, lemmas, omittedClaims);
+        return new ClaimSelection(
+                Values.filter(requiredClaims, safetyClaims::contains),
+                Values.filter(requiredClaims, it -> !safetyClaims.contains(it)),
+                lemmas,
+                omittedClaims);
+    }
+
+    List<ClaimType> allRequiredClaims() {
+        return Values.concat(requiredClaims, livenessClaims);
     }
 
     private static String reasonToOmit(ClaimType claim) {

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.prover;
 
 import com.google.common.base.Suppliers;
 
+import dev.ironwright.invariants.prover.liveness.Queries;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.solver.Answer;
@@ -9,10 +10,10 @@ import dev.ironwright.invariants.prover.solver.ObligationSolver;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Premise;
 import dev.ironwright.invariants.prover.solver.QueryFolder;
+import dev.ironwright.invariants.prover.system.Cases;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.Property;
-import dev.ironwright.invariants.prover.system.Successors;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.system.SymbolicModel;
 import dev.ironwright.invariants.prover.system.SymbolicState;
@@ -69,7 +70,7 @@ final class Obligations {
     private final Map<Key, Discharge> discharges = new LinkedHashMap<>();
     private final Map<FailedAttempt, Answer> failedAttempts = new HashMap<>();
     private final Map<Property, TranslatedPremise> premiseFormulas = new HashMap<>();
-    private final Map<String, Successors> successorsByStep = new HashMap<>();
+    private final Map<String, Cases<SymbolicState>> successorsByStep = new HashMap<>();
     private final AtomicInteger dischargedCount = new AtomicInteger();
     private List<GuessedInvariant> guesses = List.of();
     private SymbolicState state;
@@ -223,6 +224,11 @@ final class Obligations {
                                 attempts,
                                 () -> model.stepFails(state, step)))
                 .flatMap(Optional::stream);
+    }
+
+    /// Returns the guesses and these claims as the premises of a liveness proof.
+    Queries.Invariants asInvariants(List<SymbolicClaim> claims) {
+        return new Queries.Invariants(state, formulasOf(withGuesses(claims)));
     }
 
     /// Checks proved invariants against vacuity. They hold initially, so they must be consistent.

@@ -17,6 +17,9 @@ public record OpenObligation(Optional<String> claimName, Optional<String> action
     /// Stands for the action in the obligation that a claim's lemmas imply it.
     public static final String IMPLICATION = "(implication)";
 
+    /// Stands for the action in the obligation of a liveness claim.
+    static final String LIVENESS = "(liveness)";
+
     public boolean isImplication() {
         return actionName.equals(Optional.of(IMPLICATION));
     }
@@ -45,6 +48,9 @@ public record OpenObligation(Optional<String> claimName, Optional<String> action
     public String description() {
         if (claimName.isEmpty()) {
             return actionName.orElse("each host initializer") + " runs without errors";
+        }
+        if (actionName.equals(Optional.of(LIVENESS))) {
+            return claimName.get() + " holds in every fair execution";
         }
         if (isImplication()) {
             return claimName.get() + " follows from its lemmas";

@@ -1,7 +1,9 @@
 package dev.ironwright.invariants.prover;
 
 import dev.ironwright.explorer.Report;
+import dev.ironwright.invariants.prover.liveness.LivenessResult;
 import dev.ironwright.invariants.prover.solver.Answer;
+import dev.ironwright.invariants.prover.validation.CounterexampleReader;
 import dev.ironwright.invariants.prover.validation.SolverCounterexample;
 import dev.ironwright.protocols.model.ClaimType;
 
@@ -18,7 +20,19 @@ public record ProofFindings(
         Optional<Report> shortCheck,
         List<Failure> failures,
         List<ProofOutcome.Unsupported> unsupported,
-        List<ClaimType> theorem) {
+        List<ClaimType> theorem,
+        List<LivenessResult.Proved> livenessProofs,
+        Optional<LivenessFailure> livenessFailure) {
+
+    /// Why a liveness claim is not proved.
+    ///
+    /// @param problem a clause that says what was not excluded
+    /// @param state a state, perhaps unreachable, that shows the problem
+    public record LivenessFailure(
+            String claim,
+            String problem,
+            String advice,
+            Optional<CounterexampleReader.ShownState> state) {}
 
     /// An open obligation, with the solver's answer.
     public record Failure(

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.prover;
 
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.protocols.model.Instance;
 
@@ -20,8 +21,18 @@ public sealed interface ProofOutcome {
 
     /// The explorer reached a violation or a modelling error, so no proof exists.
     ///
-    /// @param search the search, with its bounds; its verdict is `Violated` or `Failed`
-    record Violated(OpenObligation obligation, Report search) implements ProofOutcome {}
+    /// @param search the search, with its bounds; its verdict is a violation or `Failed`
+    record Violated(OpenObligation obligation, Report search) implements ProofOutcome {
+        /// Returns the violated claim, unless the search ended with an error.
+        public Optional<String> claimName() {
+            return switch (search.verdict()) {
+                case Verdict.Violated it -> Optional.of(it.property());
+                case Verdict.NotLive it -> Optional.of(it.property());
+                case Verdict.BrokenLink it -> Optional.of(it.property());
+                default -> Optional.empty();
+            };
+        }
+    }
 
     /// The invariants are not inductive at some bounds. They may hold, but need more lemmas.
     ///

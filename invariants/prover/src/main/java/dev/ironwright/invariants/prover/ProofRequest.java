@@ -18,13 +18,15 @@ import java.util.Optional;
 /// @param seed the solver's random seed
 /// @param emitDirectory the directory that receives each solver query as an SMT-LIB file
 /// @param timeLimit the time after which the proof is abandoned; it affects no other result
+/// @param includesLiveness whether all liveness claims must be proved too
 public record ProofRequest(
         List<String> propertyNames,
         Scope scope,
         int seed,
         Optional<Path> emitDirectory,
         Duration timeLimit,
-        Strategy strategy) {
+        Strategy strategy,
+        boolean includesLiveness) {
 
     /// All safety claims, for all values of the bounds, in at most ten minutes.
     public static final ProofRequest DEFAULT =
@@ -34,7 +36,8 @@ public record ProofRequest(
                     0,
                     Optional.empty(),
                     Duration.ofMinutes(10),
-                    new Strategy(Optional.empty(), false, false, Searches.ALL));
+                    new Strategy(Optional.empty(), false, false, Searches.ALL),
+                    false);
 
     /// The means that a proof may use.
     ///
@@ -80,7 +83,13 @@ public record ProofRequest(
     }
 
     public ProofRequest withProperties(List<String> claimNames) {
-        return new ProofRequest(claimNames, scope, seed, emitDirectory, timeLimit, strategy);
+        return new ProofRequest(
+                claimNames, scope, seed, emitDirectory, timeLimit, strategy, includesLiveness);
+    }
+
+    public ProofRequest withLiveness(boolean isIncluded) {
+        return new ProofRequest(
+                propertyNames, scope, seed, emitDirectory, timeLimit, strategy, isIncluded);
     }
 
     public ProofRequest withKeptMaximums(List<String> boundNames) {
@@ -96,21 +105,41 @@ public record ProofRequest(
     }
 
     private ProofRequest withScope(Scope newScope) {
-        return new ProofRequest(propertyNames, newScope, seed, emitDirectory, timeLimit, strategy);
+        return new ProofRequest(
+                propertyNames,
+                newScope,
+                seed,
+                emitDirectory,
+                timeLimit,
+                strategy,
+                includesLiveness);
     }
 
     public ProofRequest withSeed(int solverSeed) {
         return new ProofRequest(
-                propertyNames, scope, solverSeed, emitDirectory, timeLimit, strategy);
+                propertyNames,
+                scope,
+                solverSeed,
+                emitDirectory,
+                timeLimit,
+                strategy,
+                includesLiveness);
     }
 
     public ProofRequest withEmitDirectory(Path directory) {
         return new ProofRequest(
-                propertyNames, scope, seed, Optional.of(directory), timeLimit, strategy);
+                propertyNames,
+                scope,
+                seed,
+                Optional.of(directory),
+                timeLimit,
+                strategy,
+                includesLiveness);
     }
 
     public ProofRequest withTimeLimit(Duration limit) {
-        return new ProofRequest(propertyNames, scope, seed, emitDirectory, limit, strategy);
+        return new ProofRequest(
+                propertyNames, scope, seed, emitDirectory, limit, strategy, includesLiveness);
     }
 
     public ProofRequest withCounterexampleSearch(boolean enabled) {
@@ -127,6 +156,13 @@ public record ProofRequest(
     }
 
     public ProofRequest withStrategy(Strategy newStrategy) {
-        return new ProofRequest(propertyNames, scope, seed, emitDirectory, timeLimit, newStrategy);
+        return new ProofRequest(
+                propertyNames,
+                scope,
+                seed,
+                emitDirectory,
+                timeLimit,
+                newStrategy,
+                includesLiveness);
     }
 }

@@ -61,6 +61,7 @@ final class ProofRun {
     private volatile List<String> generatedInvariants = List.of();
     private volatile List<String> validatedBounds = List.of();
     private volatile int comparisonCount;
+    private volatile Optional<LivenessRun> liveness = Optional.empty();
     private volatile List<ClaimType> theorem = List.of();
     private volatile IntSupplier obligationCount = () -> 0;
     private volatile IntSupplier solverCallCount = () -> 0;
@@ -94,7 +95,10 @@ final class ProofRun {
                                             it.answer().label(),
                                             List.of(),
                                             List.of()));
-            folder.writeIndex(outcome.label(), Values.concat(provedEntries.get(), openEntries));
+            folder.writeIndex(
+                    outcome.label(),
+                    Values.concat(
+                            Values.concat(provedEntries.get(), livenessEntries()), openEntries));
         });
         return outcome;
     }
@@ -154,6 +158,10 @@ final class ProofRun {
                 .toList();
     }
 
+    private List<QueryFolder.Entry> livenessEntries() {
+        return liveness.map(LivenessRun::entries).orElse(List.of());
+    }
+
     private void checkDeadline() {
         if (budget.isExhausted()) {
             throw new Stopped();
@@ -174,7 +182,7 @@ final class ProofRun {
     ProofReport report(ProofOutcome outcome) {
         var statistics =
                 new ProofReport.Statistics(
-                        obligationCount.getAsInt(),
+                        obligationCount.getAsInt() + livenessEntries().size(),
                         solverCallCount.getAsInt(),
                         comparisonCount,
                         validatedBounds,
@@ -192,7 +200,11 @@ final class ProofRun {
                             shortCheck,
                             analysis.failures(),
                             unsupported,
-                            isProved ? theorem : List.of()),
+                            isProved ? theorem : List.of(),
+                            liveness.filter(_ -> isProved)
+                                    .map(LivenessRun::proofs)
+                                    .orElse(List.of()),
+                            liveness.flatMap(LivenessRun::failure)),
                     statistics);
         }
     }
@@ -234,11 +246,13 @@ final class ProofRun {
         var search = prepareSearch(translated, obligations);
         provedEntries = () -> obligations.indexFor(search.claims());
         return runShortCheck(translated)
-                .orElseGet(() -> solve(translated, search, obligations, finder));
+                .or(() -> solve(translated, search, obligations, finder))
+                .or(() -> liveness.flatMap(it -> it.prove(search, obligations, solver, finder)))
+                .orElseGet(() -> success(translated, search));
     }
 
-    /// Attempts the obligations, and explains a failure if there is a finder.
-    private ProofOutcome solve(
+    /// Attempts the obligations, and explains a failure if there is a finder. Returns empty if all hold.
+    private Optional<ProofOutcome> solve(
             TranslatedModel translated,
             ProofSearch search,
             Obligations obligations,
@@ -265,23 +279,25 @@ final class ProofRun {
                 .forEach((name, obligation) ->
                         omittedClaims.put(name, "not proved that " + obligation.description()));
         if (succeeds) {
-            return success(translated, search);
+            return Optional.empty();
         }
         if (finder.isEmpty()) {
-            return new Undecided(Undecided.Cause.SOLVER, firstOpenObligation(), List.of());
+            return Optional.of(
+                    new Undecided(Undecided.Cause.SOLVER, firstOpenObligation(), List.of()));
         }
         var outcome =
                 new CounterexampleSearch(translated.sizes(), budget, progressListener)
                         .explain(
                                 analysis, translated.selection().requiredClaims(), search.claims());
-        return outcome instanceof Undecided && budget.isExhausted() ? stoppedOutcome() : outcome;
+        return Optional.of(
+                outcome instanceof Undecided && budget.isExhausted() ? stoppedOutcome() : outcome);
     }
 
     private ProofOutcome success(TranslatedModel translated, ProofSearch search) {
         var names = Values.map(search.claims(), SymbolicClaim::name);
         if (request.strategy().assumesLemmas()) {
             var requiredNames =
-                    Values.map(translated.selection().requiredClaims(), ClaimType::name);
+                    Values.map(translated.selection().allRequiredClaims(), ClaimType::name);
             return new ProofOutcome.Conditional(
                     requiredNames, Values.filter(names, it -> !requiredNames.contains(it)));
         }
@@ -297,8 +313,12 @@ final class ProofRun {
                 shortCheck = Optional.of(check);
             }
         }
-        provedClaims = names;
-        theorem = Values.filter(translated.plans().theorem(), it -> names.contains(it.name()));
+        provedClaims =
+                Values.concat(
+                        names,
+                        Values.map(translated.selection().livenessClaims(), ClaimType::name));
+        theorem =
+                Values.filter(translated.plans().theorem(), it -> provedClaims.contains(it.name()));
         generatedInvariants = Values.map(search.guesses(), GuessedInvariant::name);
         return new ProofOutcome.Proved();
     }
@@ -318,7 +338,9 @@ final class ProofRun {
         shortCheck = Optional.of(check);
         return shortCheck
                 .filter(ShortSearch::isViolation)
-                .map(it -> new ProofOutcome.Violated(OpenObligation.refutedBy(it.verdict()), it));
+                .<ProofOutcome>map(
+                        it -> new ProofOutcome.Violated(OpenObligation.refutedBy(it.verdict()), it))
+                .or(() -> liveness.flatMap(LivenessRun::shortCheck));
     }
 
     /// Guesses invariants from sampled states, and validates the translation in them.
@@ -326,7 +348,7 @@ final class ProofRun {
         progressListener.accept("comparing the translation with the compiled model");
         var model = translated.model();
         var samples = new Samples(model.system(), translated.sizes());
-        boolean isPlanned = translated.plans().cover(translated.selection().requiredClaims());
+        boolean isPlanned = translated.plans().cover(translated.selection().allRequiredClaims());
         var guessGroups =
                 Values.map(InvariantCandidates.of(model.system(), !isPlanned), samples::plausible);
         var requiredClaims =
@@ -350,9 +372,16 @@ final class ProofRun {
                 new ProofSearch(
                         obligations, claims, requiredClaims, guessGroups, translated.plans());
         var roles = GuessedInvariant.rolesByPath(search.guesses());
-        comparisonCount =
+        int comparisons =
                 new TranslationValidator(model, translated.claims(), samples, roles).validate();
         validatedBounds = samples.descriptions();
+        if (!translated.selection().livenessClaims().isEmpty()) {
+            var run = new LivenessRun(translated, samples, budget, progressListener);
+            comparisons += run.validate();
+            assumptions = Values.concat(translated.describeAssumptions(request), run.assumptions());
+            liveness = Optional.of(run);
+        }
+        comparisonCount = comparisons;
         return search;
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/// Proves invariants, step invariants, witnessed claims and refinements for all values of a
+/// Proves invariants, step invariants, witnessed claims, refinements and liveness claims for all values of a
 /// model's bounds, by translating its Java source to logic.
 ///
 /// ```java
@@ -39,7 +39,7 @@ public final class Prover {
     ///
     /// @param progressListener receives a description of each task, possibly on another thread
     /// @throws IllegalArgumentException if the request names an unknown bound or a claim that is
-    ///     not a safety claim, or if the model has no safety claims
+    ///     neither a safety nor a liveness claim, or if it selects no claim
     /// @throws IllegalStateException if the translation disagrees with the compiled model, which
     ///     is an internal error
     /// @throws java.io.UncheckedIOException if the queries cannot be written

@@ -41,19 +41,15 @@ record TranslatedModel(
     ///
     /// @throws UnsupportedConstructException if anything but a lemma is outside the supported subset
     static TranslatedModel of(Loaded loadedModel, ProofRequest request, SourceIndex sources) {
-        var sizes =
-                sizesOf(
-                        loadedModel,
-                        request,
-                        ClaimSelection.withProofOnlyClaims(loadedModel.model(), sources));
+        var fullModel = ClaimSelection.withProofOnlyClaims(loadedModel.model(), sources);
         var declaredPlans =
-                ProofPlans.of(
-                        sizes.model(), ClaimSelection.proofOnlyClassesOf(sizes.model(), sources));
+                ProofPlans.of(fullModel, ClaimSelection.proofOnlyClassesOf(fullModel, sources));
         var plans =
                 request.strategy().lemmaNames().isPresent()
                         ? declaredPlans.withoutLemmas()
                         : declaredPlans;
-        var selection = ClaimSelection.of(sizes.model(), request, plans);
+        var selection = ClaimSelection.of(fullModel, request, plans);
+        var sizes = sizesOf(loadedModel, request, fullModel).enabling(selection.livenessClaims());
         var evaluator = new Evaluator(sources);
         var scope = request.scope();
         var bounds =
@@ -131,7 +127,7 @@ record TranslatedModel(
             sentences.add("The network is " + model.system().layout().network().label() + ".");
         }
         sentences.addAll(EnvironmentSteps.describeFaults(model.system()));
-        for (var claim : Values.concat(selection.requiredClaims(), selection.lemmas())) {
+        for (var claim : Values.concat(selection.allRequiredClaims(), selection.lemmas())) {
             var condition = claim.record().getAnnotation(When.class);
             if (condition != null) {
                 sentences.add(

@@ -33,20 +33,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The `prove` command, which proves safety claims for all values of a model's bounds.
+/// The `prove` command, which proves claims for all values of a model's bounds.
 public final class ProveCommand implements Command {
 
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Proves invariants and refinements for any number of hosts and all values"
-                                + " of the bounds.",
+                        "Proves safety and liveness for any number of hosts and all values of the"
+                                + " bounds.",
                         OptionSpecs.listOf(
                                 OptionSpecs.repeatableOption(
                                         "--property",
                                         "NAME",
                                         "a claim to prove; the other invariants serve as lemmas",
                                         "(may be repeated; default: all safety claims)"),
+                                OptionSpecs.flagOption(
+                                        "--liveness", "also proves all liveness claims"),
                                 OptionSpecs.flagOption(
                                         "--assume-lemmas",
                                         "attempts only the named properties, and assumes the",
@@ -83,6 +85,7 @@ public final class ProveCommand implements Command {
                                 OptionSpecs.formatOption()),
                         List.of(
                                 "prove lock",
+                                "prove lock --liveness",
                                 "prove lock --infer --property MutualExclusion",
                                 "prove paxos-proof --property MajoritiesAgree --emit obligations"))
                 .addPositional(OptionSpecs.modelParameter());
@@ -97,6 +100,11 @@ public final class ProveCommand implements Command {
         var timeLimit = new TimeLimit(request.timeLimit());
         var loadedModel = timeLimit.loadWithinLimit(modelChoice::load).compiledModel();
         var attempt = createAttempt(loadedModel, request.withTimeLimit(timeLimit.timeLeft()));
+        if (options.hasOption("--infer")
+                && ProofAttempt.requestsLiveness(loadedModel.model(), request)) {
+            throw CommandFailure.usageError(
+                    "--infer finds lemmas only for safety claims; omit it to prove liveness");
+        }
         if (!isJsonOutput) {
             printHeader(modelChoice, options, console);
         }
@@ -132,6 +140,7 @@ public final class ProveCommand implements Command {
         }
         var request =
                 ProofRequest.DEFAULT
+                        .withLiveness(options.hasOption("--liveness"))
                         .withAssumedLemmas(options.hasOption("--assume-lemmas"))
                         .withProperties(options.allValues("--property"))
                         .withKeptMaximums(options.allValues("--keep-maximum"))
@@ -180,7 +189,7 @@ public final class ProveCommand implements Command {
                         .addArgument(modelChoice.modelName())
                         .addClassPath(modelChoice.classPath())
                         .addBoundSettings(modelChoice.boundSettings());
-        Stream.of("--infer", "--assume-lemmas")
+        Stream.of("--liveness", "--infer", "--assume-lemmas")
                 .filter(options::hasOption)
                 .forEach(rerunCommand::addArgument);
         for (var option : List.of("--property", "--keep-maximum")) {

@@ -77,6 +77,8 @@ public final class GenerateCommand implements Command {
                         "--walks", "N", "also tests N random walks with production parameters"),
                 OptionSpecs.flagOption(
                         "--prove", "also attempts to prove the safety claims, as prove does"),
+                OptionSpecs.flagOption(
+                        "--liveness", "like --prove, and also for the liveness claims"),
                 OptionSpecs.repeatableOption(
                         "--keep-maximum",
                         "NAME",
@@ -153,7 +155,9 @@ public final class GenerateCommand implements Command {
                                         .toUpperCase(Locale.ROOT))
                         : Verification.Requirement.NONE;
         boolean proves =
-                options.hasOption("--prove") || requirement == Verification.Requirement.PROVED;
+                options.hasOption("--prove")
+                        || options.hasOption("--liveness")
+                        || requirement == Verification.Requirement.PROVED;
         var limitedBounds =
                 Values.map(ProofAttempt.boundsWithMaximum(model.model()), BoundsType.Bound::name);
         for (var name : options.allValues("--keep-maximum")) {
@@ -166,6 +170,10 @@ public final class GenerateCommand implements Command {
         }
         var request =
                 ProofRequest.DEFAULT
+                        .withLiveness(
+                                options.hasOption("--liveness")
+                                        && !ProofAttempt.livenessClaimNames(model.model())
+                                                .isEmpty())
                         .withFixedBounds(modelChoice.boundSettings())
                         .withKeptMaximums(options.allValues("--keep-maximum"));
         request = modelChoice.networkOverride().map(request::withNetwork).orElse(request);
@@ -201,6 +209,7 @@ public final class GenerateCommand implements Command {
                 .addOption("--max-time", options.stringValue("--max-time"))
                 .addOption("--walks", options.stringValue("--walks"))
                 .addFlag("--prove", options.hasOption("--prove"))
+                .addFlag("--liveness", options.hasOption("--liveness"))
                 .addRepeatedOption("--keep-maximum", options.allValues("--keep-maximum"))
                 .addOption("--require", options.stringValue("--require"))
                 .toString();

@@ -120,14 +120,24 @@ public record CodeGeneration(
         if (claimOptions.proof.isEmpty() || !evidence.failures().isEmpty() || control.stopped()) {
             return evidence;
         }
-        if (ProofAttempt.safetyClaimNames(loadedModel.model()).isEmpty()) {
+        if (ProofAttempt.safetyClaimNames(loadedModel.model()).isEmpty()
+                && !claimOptions.proof.get().includesLiveness()) {
             document.addNote(Sentence.caution("Not proved: ", "the model has no safety claims."));
             return evidence;
         }
         var request = claimOptions.proof.get();
         var proof = new ProofAttempt(loadedModel, request).runAndReport(false, control, _ -> {});
         document.addProof(proof);
-        return evidence.withProof(request, proof.proofReport());
+        var result = evidence.withProof(request, proof.proofReport());
+        if (request.includesLiveness()
+                && !proof.proofReport().isProved()
+                && !ProofAttempt.safetyClaimNames(loadedModel.model()).isEmpty()) {
+            // The safety claims may have a proof without the liveness claims.
+            var safety = request.withLiveness(false).withCounterexampleSearch(false);
+            return result.withProof(
+                    safety, new ProofAttempt(loadedModel, safety).run(control, _ -> {}));
+        }
+        return result;
     }
 
     private GeneratedProject withRuntime(GeneratedProject project) {

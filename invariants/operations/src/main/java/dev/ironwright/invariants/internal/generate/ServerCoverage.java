@@ -5,6 +5,7 @@ import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Replicated;
+import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ActionType;
@@ -57,6 +58,9 @@ record ServerCoverage(
 
     /// Returns a reason why the proof of a claim does not cover the servers, if there is one.
     Optional<String> proofGap(ClaimEvidence.Proof proof, ClaimType claim) {
+        if (claim.is(Temporal.class)) {
+            return Optional.of("servers do not guarantee the model's fairness");
+        }
         var scope = proof.scope();
         var model =
                 loaded.model().claim(claim.name()).isPresent()

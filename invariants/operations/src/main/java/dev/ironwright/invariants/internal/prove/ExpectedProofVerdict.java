@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.internal.prove;
 
-import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.prover.ProofOutcome;
 
@@ -52,9 +51,7 @@ public record ExpectedProofVerdict(String verdictLabel, Optional<String> failing
 
     private static List<String> failingClaimNames(ProofOutcome outcome) {
         return switch (outcome) {
-            case ProofOutcome.Violated(var _, var search)
-                    when search.verdict() instanceof Verdict.Violated violation ->
-                    List.of(violation.property());
+            case ProofOutcome.Violated it -> it.claimName().stream().toList();
             case ProofOutcome.NotInductive it -> it.brokenClaimNames().stream().sorted().toList();
             default -> List.of();
         };

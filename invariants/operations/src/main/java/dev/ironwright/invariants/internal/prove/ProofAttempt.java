@@ -6,16 +6,18 @@ import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// A validated request to prove a model's safety claims for all values of its bounds.
+/// A validated request to prove a model's claims for all values of its bounds.
 public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
 
     private static final Set<ClaimKind> SAFETY_KINDS =
@@ -26,20 +28,31 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
     /// @throws IllegalArgumentException if the model has no safety claims, or lacks a claim or
     ///     maximum that the request names
     public ProofAttempt {
+        var livenessNames = livenessClaimNames(loadedModel.model());
         var claimNames = safetyClaimNames(loadedModel.model());
-        if (claimNames.isEmpty() || !claimNames.containsAll(request.propertyNames())) {
+        if (claimNames.isEmpty()
+                || !Values.concat(claimNames, livenessNames).containsAll(request.propertyNames())) {
             claimNames = safetyClaimNames(Prover.modelWithProofOnlyClaims(loadedModel));
         }
-        if (claimNames.isEmpty()) {
+        if (request.includesLiveness() && livenessNames.isEmpty()) {
             throw new IllegalArgumentException(
                     loadedModel.name()
-                            + " has no safety claims to prove; add an invariant or a refinement");
+                            + " has no liveness claims to prove; add one, such as a LeadsTo");
+        }
+        if (claimNames.isEmpty() && !requestsLiveness(loadedModel.model(), request)) {
+            throw new IllegalArgumentException(
+                    loadedModel.name()
+                            + " has no safety claims to prove; add an invariant or a refinement"
+                            + (livenessNames.isEmpty() ? "" : ", or use --liveness"));
         }
         if (request.strategy().assumesLemmas() && request.propertyNames().isEmpty()) {
             throw new IllegalArgumentException(
                     "--assume-lemmas needs --property, which names the claim to work on");
         }
-        requireKnownNames("safety claim", request.propertyNames(), claimNames);
+        requireKnownNames(
+                livenessNames.isEmpty() ? "safety claim" : "safety or liveness claim",
+                request.propertyNames(),
+                Values.concat(claimNames, livenessNames));
         requireKnownNames(
                 "bound with a @Range maximum",
                 request.scope().keptMaximums(),
@@ -58,7 +71,19 @@ public record ProofAttempt(Loaded loadedModel, ProofRequest request) {
                 model.warnings());
     }
 
-    /// Returns the names of the claims that a proof can cover.
+    public static List<String> livenessClaimNames(Model model) {
+        return model.claims().stream()
+                .filter(it -> ClaimKind.of(it).isLiveness())
+                .map(ClaimType::name)
+                .toList();
+    }
+
+    public static boolean requestsLiveness(Model model, ProofRequest request) {
+        return request.includesLiveness()
+                || !Collections.disjoint(request.propertyNames(), livenessClaimNames(model));
+    }
+
+    /// Returns the names of the claims that a proof covers by default.
     public static List<String> safetyClaimNames(Model model) {
         return model.claims().stream()
                 .filter(claim -> SAFETY_KINDS.contains(ClaimKind.of(claim)))

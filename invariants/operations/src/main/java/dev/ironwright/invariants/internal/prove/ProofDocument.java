@@ -119,6 +119,7 @@ public record ProofDocument(
             }
             case ProofOutcome.Undecided undecided -> {
                 obligations.addCounterexamples();
+                new LivenessSection(proofReport.findings()).addFailure(out);
                 addUndecided(undecided, out);
                 addDroppedLemmas(out);
             }
@@ -166,7 +167,9 @@ public record ProofDocument(
                 .ifPresent(check -> {
                     warnings.addAll(CheckWarnings.of(check));
                     for (var name : proofReport.provedClaims()) {
-                        if (check.instance().model().claim(name).isEmpty()) {
+                        if (check.instance().model().claim(name).isEmpty()
+                                && !ProofAttempt.livenessClaimNames(loadedModel.model())
+                                        .contains(name)) {
                             warnings.add(
                                     new CheckWarnings.Warning(
                                             CheckWarnings.Kind.NEVER_ASKED,
@@ -291,7 +294,11 @@ public record ProofDocument(
 
     public Sentence verdictSentence() {
         return switch (proofReport.outcome()) {
-            case ProofOutcome.Proved _ -> Sentence.good("Proved: ", describeProof());
+            case ProofOutcome.Proved _ ->
+                    Sentence.good(
+                            "Proved: ",
+                            describeProof()
+                                    + new LivenessSection(proofReport.findings()).caveats());
             case ProofOutcome.Violated(var _, var search) -> describeViolation(search);
             case ProofOutcome.Conditional(var claimNames, var assumedNames) ->
                     Sentence.caution(
@@ -377,8 +384,16 @@ public record ProofDocument(
                                             .obligation()
                                             .map(it -> "that " + it.description())
                                             .orElse("the claims"),
-                                    OpenObligationsSection.adviceFor(
-                                            proofReport.findings().failures().getFirst()));
+                                    proofReport
+                                            .findings()
+                                            .livenessFailure()
+                                            .map(ProofFindings.LivenessFailure::advice)
+                                            .orElseGet(() ->
+                                                    OpenObligationsSection.adviceFor(
+                                                            proofReport
+                                                                    .findings()
+                                                                    .failures()
+                                                                    .getFirst())));
             case TIME_LIMIT ->
                     "the time limit expired, so nothing was proved. Increase --max-time.";
             case CANCELLED -> "the proof was cancelled, so nothing was proved.";

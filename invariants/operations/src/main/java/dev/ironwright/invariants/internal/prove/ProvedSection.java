@@ -35,6 +35,7 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
         }
         out.addHeading("Proved claims");
         out.addItems("", proofReport.provedClaims());
+        new LivenessSection(proofReport.findings()).addArguments(out);
         if (!proofReport.generatedInvariants().isEmpty()) {
             out.addHeading("Generated invariants, also proved");
             out.addItems("", proofReport.generatedInvariants());

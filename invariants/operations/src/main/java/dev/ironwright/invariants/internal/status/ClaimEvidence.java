@@ -2,6 +2,7 @@ package dev.ironwright.invariants.internal.status;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
+import dev.ironwright.invariants.internal.prove.LivenessSection;
 import dev.ironwright.invariants.internal.prove.ProvedSection;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.prover.ProofOutcome;
@@ -43,7 +44,15 @@ public record ClaimEvidence(
             assert report.isProved();
         }
 
-        ClaimStatus status() {
+        ClaimStatus status(String claimName) {
+            var argument =
+                    report.findings().livenessProofs().stream()
+                            .filter(it -> it.claim().equals(claimName))
+                            .toList();
+            var remarks =
+                    argument.stream()
+                            .flatMap(it -> LivenessSection.remarksOn(it).stream())
+                            .toList();
             var parameters = report.parameters();
             var conditions =
                     (parameters.isEmpty() ? "" : "with " + TextFormat.joinWithAnd(parameters))
@@ -57,7 +66,10 @@ public record ClaimEvidence(
                                     TextFormat.joinWithAnd(parameters),
                                     ProvedSection.summaryOf(parameters))
                             .strip(),
-                    String.join(" ", Values.prepend(sentence, report.assumptions())));
+                    String.join(
+                            " ",
+                            Values.prepend(
+                                    sentence, Values.concat(remarks, report.assumptions()))));
         }
     }
 
@@ -109,9 +121,13 @@ public record ClaimEvidence(
 
     /// Adds the proved claims or the counterexample of a proof attempt.
     public ClaimEvidence withProof(ProofRequest request, ProofReport report) {
-        if (report.outcome() instanceof ProofOutcome.Violated(var _, var search)) {
-            if (search.verdict() instanceof Verdict.Violated violated) {
-                return withViolation(violated.property(), search.instance());
+        if (report.outcome() instanceof ProofOutcome.Violated violated) {
+            var search = violated.search();
+            if (search.verdict() instanceof Verdict.BrokenLink) {
+                return this; // The chain's conclusion may still be true.
+            }
+            if (violated.claimName().isPresent()) {
+                return withViolation(violated.claimName().get(), search.instance());
             }
             var error =
                     ("The model's code fails " + ClaimStatus.scopeOf(search.instance())).strip()
@@ -130,7 +146,8 @@ public record ClaimEvidence(
             return searched;
         }
         var proof = proofs.get(claimName);
-        return violations.getOrDefault(claimName, proof == null ? searched : proof.status());
+        return violations.getOrDefault(
+                claimName, proof == null ? searched : proof.status(claimName));
     }
 
     /// Returns a sentence for each known violation or error.

@@ -41,6 +41,7 @@ final class FaultsMethods {
                 new SymbolicFaults.RoleCrashes(
                         call.argument(0).payloadAs(Class.class),
                         isPositive(call.integer(1)),
+                        call.integer(1),
                         statesAfterCrash));
     }
 

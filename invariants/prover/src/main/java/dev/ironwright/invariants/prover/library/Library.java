@@ -6,6 +6,7 @@ import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Nulls;
 import dev.ironwright.invariants.prover.value.Rejections;
+import dev.ironwright.invariants.prover.value.Settings;
 import dev.ironwright.invariants.prover.value.Subsets;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicFaults;
@@ -59,7 +60,7 @@ public final class Library {
             return Outcomes.construct(type, arguments);
         }
         if (type == Setup.class && arguments.isEmpty()) {
-            return new Internal(Layout.EMPTY);
+            return Settings.newSetup();
         }
         if ((Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
                 && arguments.stream().anyMatch(Scalar.class::isInstance)) {
@@ -119,6 +120,8 @@ public final class Library {
         return switch (receiver) {
             case SymbolicCollection collection -> CollectionMethods.call(collection, call);
             case SymbolicMap map -> MapMethods.call(map, call);
+            case Composite setup when Settings.isRecorded(setup) ->
+                    Settings.withCall(setup, call.name(), call.arguments());
             case Composite entry when entry.type() == Map.Entry.class ->
                     MapMethods.callOnEntry(entry, call);
             case Internal(Extremes.OptionalNumber optionalNumber) -> optionalNumber.call(call);

@@ -94,6 +94,8 @@ public final class ModellingMethods {
             case "Action.stay/0" -> Marker.STAY;
             case "Action.oneOf/1" -> Outcomes.oneOf(call.collection(0));
             case "Action.oneOf/2" -> Outcomes.oneOf(SymbolicCollection.of(call.arguments()));
+            case "Chain.link/2", "Start.by/1", "Start.by/2", "Start.byDelivery/1" ->
+                    Links.call(receiver, call);
             case "Move.send/2" ->
                     Outcomes.alsoSending(
                             receiver,

@@ -55,6 +55,11 @@ public final class Interpretation {
         return tablesByFunction.computeIfAbsent(functionName, _ -> new HashMap<>());
     }
 
+    /// Forgets the values of the functions whose names have a prefix.
+    public void clear(String prefix) {
+        tablesByFunction.keySet().removeIf(it -> it.startsWith(prefix));
+    }
+
     /// Evaluates a closed formula. A universal axiom is tested only for sampled values.
     public boolean satisfies(Term formula) {
         return evaluate(formula) != 0;

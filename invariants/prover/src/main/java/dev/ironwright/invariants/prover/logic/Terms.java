@@ -261,6 +261,9 @@ public final class Terms {
     /// Returns a guarded existential formula. Eliminates each variable that an equation
     /// determines, moves independent conjuncts out, and distributes over a disjunction.
     public static Term exists(List<Term> variables, Term guard, Term body) {
+        if (body.conjuncts().contains(not(guard))) {
+            return FALSE;
+        }
         if (body.isFalse() || variables.isEmpty()) {
             return and(guard, body);
         }

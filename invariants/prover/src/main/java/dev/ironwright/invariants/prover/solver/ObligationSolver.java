@@ -26,6 +26,10 @@ public final class ObligationSolver {
 
     /// How much work to spend on an obligation.
     public enum Effort {
+        /// One short query, for guesses of which most are wrong.
+        QUICK,
+        /// One query that only matches triggers, and thus compares sizes without a long search.
+        MATCHING,
         /// The cheap tactics, without case splits.
         LOW,
         FULL
@@ -93,7 +97,7 @@ public final class ObligationSolver {
                 premises,
                 remainingGoal,
                 effort,
-                effort == Effort.LOW ? 0 : MAX_SPLIT_DEPTH,
+                effort == Effort.FULL ? MAX_SPLIT_DEPTH : 0,
                 new GoalCases());
     }
 
@@ -141,8 +145,14 @@ public final class ObligationSolver {
         }
         var cases = remainingSplits == 0 ? List.of(goal) : splitter.split(goal);
         var failure = Answer.UNKNOWN;
-        var tactics = cases.size() > 1 ? Tactic.CHEAP : List.of(Tactic.values());
-        for (var tactic : effort == Effort.LOW ? Tactic.BRIEF : tactics) {
+        var tactics =
+                switch (effort) {
+                    case QUICK -> List.of(Tactic.QUICK);
+                    case MATCHING -> List.of(Tactic.MARKED);
+                    case LOW -> Tactic.BRIEF;
+                    case FULL -> cases.size() > 1 ? Tactic.CHEAP : List.of(Tactic.values());
+                };
+        for (var tactic : tactics) {
             var result = query(name, premises, goal, tactic);
             if (result.isProved()) {
                 return result;

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.prover.source;
 
+import com.google.common.collect.Iterables;
+
 import dev.ironwright.invariants.prover.library.Extremes;
 import dev.ironwright.invariants.prover.library.Outcomes;
 import dev.ironwright.invariants.prover.logic.Operator;
@@ -7,12 +9,14 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Settings;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -59,6 +63,7 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             case INSERT -> initialValue instanceof SymbolicCollection;
             case PUT, MERGE -> initialValue instanceof SymbolicMap;
             case SEND -> true;
+            case DECLARE -> Settings.isRecorded(initialValue);
             case OTHER -> false;
         };
     }
@@ -69,6 +74,7 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             case ADD, SUBTRACT -> JavaTypes.convert(Value.constant(0), variable.asType());
             case AND, OR -> Value.constant(operation == Updates.Operation.AND);
             case MAX, MIN -> initialValue;
+            case DECLARE -> Settings.none();
             case SEND -> Outcomes.moveTo(initialValue.field(0));
             case INSERT ->
                     initialValue.elements().isSet()
@@ -102,6 +108,7 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
                     Outcomes.alsoSending(
                             initialValue,
                             elements.flatMap(it -> contribution.apply(it).field(1).elements()));
+            case DECLARE -> Settings.withLoop(initialValue, elements, contribution);
             case PUT -> putAll(elements, contribution, contribution);
             case MERGE -> {
                 if (!elements.isSet() && loop.order() == Loop.Order.OF_COLLECTION) {
@@ -136,8 +143,9 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
     static UnsupportedConstructException dependentIterations() {
         return new UnsupportedConstructException(
                 "a loop of unknown length whose iterations depend on each other",
-                "Only search, count, send, set a flag, add to a collection or put with the loop"
-                        + " variable as the key, or use a stream, such as with max. "
+                "Only search, count, send, set a flag, add to a collection, take x = Math.max(x,"
+                    + " y), or put or merge with the loop variable as the key. Do not read what the"
+                    + " loop changes: use merge(key, value, Math::max), or a stream with max. "
                         + OpaqueCode.REMEDY);
     }
 
@@ -171,13 +179,28 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
         if (initialElements.isSet()) {
             return initialElements.concat(loop.elements().flatMap(addedElements)).toSet();
         }
-        SymbolicCollection.Condition addsOne =
-                element -> Terms.equal(addedElements.apply(element).size(), Terms.ONE);
-        boolean keepsOrder =
-                loop.elements().allMatch(addsOne).isTrue() && loop.order() != Loop.Order.DESCENDING;
+        var elements = loop.elements();
+        var sizes = new HashSet<Term>();
+        elements.forEachSymbolicElement(it -> sizes.add(addedElements.apply(it).size()));
+        var size =
+                sizes.size() == 1 && loop.order() != Loop.Order.DESCENDING
+                        ? Iterables.getOnlyElement(sizes)
+                        : Terms.ZERO;
+        if (size.equals(Terms.ONE)) {
+            return initialElements.concat(
+                    elements.map(it -> addedElements.apply(it).elementAt(Terms.ZERO)));
+        }
+        if (!size.isNumber() || size.value() == 0 || !elements.isOrdered()) {
+            return initialElements.concat(elements.flatMap(addedElements));
+        }
+        UnaryOperator<Value> elementAt =
+                index ->
+                        addedElements
+                                .apply(
+                                        elements.elementAt(
+                                                Terms.floorDiv(index.term(), size.value())))
+                                .elementAt(Terms.floorMod(index.term(), size.value()));
         return initialElements.concat(
-                keepsOrder
-                        ? loop.elements().map(it -> addedElements.apply(it).elementAt(Terms.ZERO))
-                        : loop.elements().flatMap(addedElements));
+                SymbolicCollection.indices(Terms.times(size, elements.size())).map(elementAt));
     }
 }

@@ -164,7 +164,7 @@ final class PurityCheck {
                             + owner.getSimpleName()
                             + "."
                             + method.getSimpleName()
-                            + " with an object that it did not create",
+                            + " with an object that it may not have created",
                     call);
         }
     }
@@ -229,7 +229,8 @@ final class PurityCheck {
         return sources.locate(
                 new UnsupportedConstructException(
                         "opaque code that may have a side effect: it " + effect,
-                        "Work on a copy, in a local variable that is initialized with new."),
+                        "Change an object only through a local variable that is initialized with"
+                                + " new, and not through a view or an element of it."),
                 tree);
     }
 }

@@ -43,6 +43,8 @@ record Updates(SourceIndex sources) {
         MERGE,
         /// `x = x.send(…)`, `x = x.broadcast(…)` or a chain of these.
         SEND,
+        /// `x = x.weaklyFairWhen(…)` or `x = x.stronglyFairWhen(…)`.
+        DECLARE,
         /// `x = Math.max(x, …)`.
         MAX,
         MIN,
@@ -149,6 +151,8 @@ record Updates(SourceIndex sources) {
                             API + "Outcome.Move.broadcast",
                             API + "Outcome.Move.sendAll" ->
                             Operation.SEND;
+                    case API + "Setup.weaklyFairWhen", API + "Setup.stronglyFairWhen" ->
+                            Operation.DECLARE;
                     case "java.lang.Math.max" -> Operation.MAX;
                     case "java.lang.Math.min" -> Operation.MIN;
                     default -> Operation.OTHER;
@@ -157,7 +161,7 @@ record Updates(SourceIndex sources) {
             return operation;
         }
         var oldValue =
-                operation == Operation.SEND
+                operation == Operation.SEND || operation == Operation.DECLARE
                         ? ((MemberSelectTree) call.getMethodSelect()).getExpression()
                         : call.getArguments().getFirst();
         boolean isTarget =

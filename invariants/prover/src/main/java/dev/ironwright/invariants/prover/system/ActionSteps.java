@@ -28,6 +28,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The steps of one action from one state.
+///
+/// This is the one place that decides whether a step's code is translated exactly. A certain step is
+/// one that the compiled action has, whatever the order of its collections and the reading of a real
+/// clock. Opaque code and subsets need no care, because a proof covers their real values.
 record ActionSteps(
         TransitionSystem system,
         MessageClasses messageClasses,
@@ -36,6 +40,11 @@ record ActionSteps(
         Certainty certainty) {
 
     Term anyMatch(Function<SymbolicStep, Term> condition) {
+        if (certainty == Certainty.CERTAIN
+                && type.readsClock()
+                && system.domains().allowsAnyClock()) {
+            return Terms.FALSE;
+        }
         return system.domains()
                 .actionsOf(type, state.shared())
                 .anyMatch(action ->

@@ -254,6 +254,12 @@ public final class SymbolicClaim implements Property {
                                 component -> rangeOf(component, before, after)));
     }
 
+    /// Returns the values that a component of any claim has in a state.
+    public static SymbolicCollection rangeOf(
+            TransitionSystem system, ClaimType type, Component component, SymbolicState state) {
+        return new SymbolicClaim(system, type).rangeOf(component, state, state);
+    }
+
     private SymbolicCollection rangeOf(
             Component component, SymbolicState before, SymbolicState after) {
         var layout = system.layout();

@@ -32,10 +32,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The values that the parameters of actions and claims range over, by the rules of [Domains].
-record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, boolean allowsAnyClock) {
+/// The values that the parameters of actions and claims range over, by the rules of `Domains`.
+public record SymbolicDomains(
+        Evaluator evaluator, Value bounds, Layout layout, boolean allowsAnyClock) {
 
-    SymbolicCollection of(Parameter parameter) {
+    public SymbolicCollection of(Parameter parameter) {
         var parameterClass = StatePaths.rawClassOf(parameter.type());
         if (parameterClass == classOf(bounds)) {
             return SymbolicCollection.of(bounds);
@@ -139,7 +140,7 @@ record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, boolean
     }
 
     /// Returns the condition under which the bounds enable a claim; see [When].
-    Term enables(Class<?> claimClass) {
+    public Term enables(Class<?> claimClass) {
         var annotation = claimClass.getAnnotation(When.class);
         if (annotation == null) {
             return Terms.TRUE;
@@ -192,7 +193,7 @@ record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, boolean
     }
 
     /// Returns the bounds of type `int` or `long` by name, in declaration order.
-    Map<String, Term> integerBounds() {
+    public Map<String, Term> integerBounds() {
         var termsByName = new LinkedHashMap<String, Term>();
         for (var boundsRecord : boundsRecords()) {
             var components = Records.components(classOf(boundsRecord));
@@ -203,6 +204,28 @@ record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, boolean
             }
         }
         return termsByName;
+    }
+
+    /// Returns the integers of each bound: its value, or the length and the elements of a list.
+    public Map<String, SymbolicCollection> numbersOfBounds() {
+        var numbers = new LinkedHashMap<String, SymbolicCollection>();
+        integerBounds()
+                .forEach((name, term) -> numbers.put(name, SymbolicCollection.of(Value.of(term))));
+        for (var boundsRecord : boundsRecords()) {
+            var components = Records.components(classOf(boundsRecord));
+            for (int i = 0; i < components.size(); i++) {
+                if (boundsRecord.field(i) instanceof SymbolicCollection list) {
+                    numbers.put(
+                            components.get(i).getName(),
+                            list.filter(it ->
+                                            Terms.truth(
+                                                    it instanceof Value.Scalar scalar
+                                                            && scalar.isInteger()))
+                                    .plus(Value.of(list.size())));
+                }
+            }
+        }
+        return numbers;
     }
 
     /// Returns the bounds, followed by their record of parameters if they have one.

@@ -24,7 +24,7 @@ import java.util.function.Function;
 /// @param consumes whether delivery removes a packet
 /// @param packetsByClass the packets with one class of message, possibly with repetitions
 /// @param copies the number of copies of a packet, if delivery removes them
-record SymbolicNetwork(
+public record SymbolicNetwork(
         boolean consumes,
         Function<Class<?>, SymbolicCollection> packetsByClass,
         Function<Value, Term> copies) {
@@ -43,7 +43,7 @@ record SymbolicNetwork(
                 packet -> unknowns.copiesOf(messageClassOf(packet), packet));
     }
 
-    static Class<?> messageClassOf(Value packet) {
+    public static Class<?> messageClassOf(Value packet) {
         if (packet.field(MESSAGE_FIELD) instanceof Value.Composite message) {
             return message.type();
         }
@@ -51,7 +51,7 @@ record SymbolicNetwork(
     }
 
     /// Returns the packets that a host's sends create.
-    static SymbolicCollection sentBy(Value hostId, SymbolicCollection sends) {
+    public static SymbolicCollection sentBy(Value hostId, SymbolicCollection sends) {
         return sends.map(
                 send -> Value.composite(Packet.class, hostId, send.field(0), send.field(1)));
     }
@@ -68,7 +68,7 @@ record SymbolicNetwork(
     }
 
     /// Splits each packet whose message may have several classes.
-    static SymbolicCollection splitByMessageClass(SymbolicCollection packets) {
+    public static SymbolicCollection splitByMessageClass(SymbolicCollection packets) {
         return packets.flatMap(packet ->
                 Choices.casesOf(packet.field(MESSAGE_FIELD))
                         .map(message ->

@@ -5,9 +5,11 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.Settings;
 import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.UnknownValues;
@@ -38,7 +40,7 @@ public final class TransitionSystem {
     private final SymbolicDomains domains;
     private final MessageClasses messageClasses;
     private final InitialStates initialStates;
-    private final Map<String, Successors> arbitrarySteps = new HashMap<>();
+    private final Map<String, Cases<SymbolicState>> arbitrarySteps = new HashMap<>();
 
     TransitionSystem(
             Evaluator evaluator, Model model, Value bounds, Layout layout, boolean allowsAnyClock) {
@@ -91,11 +93,29 @@ public final class TransitionSystem {
         return evaluator.opaqueCode().names();
     }
 
-    Evaluator evaluator() {
+    public Model model() {
+        return model;
+    }
+
+    /// Returns the calls in the setup.
+    public Cases<Settings.Call> settings() {
+        var calls =
+                Failures.ignored(() ->
+                        Settings.recordedIn(() ->
+                                evaluator.call(
+                                        Value.composite(model.type()),
+                                        Protocol.class,
+                                        "setup",
+                                        domains.bounds())));
+        return new Cases<>(condition ->
+                calls.anyMatch(it -> condition.apply(it.payloadAs(Settings.Call.class))));
+    }
+
+    public Evaluator evaluator() {
         return evaluator;
     }
 
-    SymbolicDomains domains() {
+    public SymbolicDomains domains() {
         return domains;
     }
 
@@ -121,7 +141,7 @@ public final class TransitionSystem {
         return sharedClasses.stream().findFirst();
     }
 
-    Optional<Class<?>> ghostClass() {
+    public Optional<Class<?>> ghostClass() {
         return layout.initialGhost().map(SymbolicDomains::classOf);
     }
 
@@ -165,12 +185,12 @@ public final class TransitionSystem {
     }
 
     /// Returns the distinct packets whose messages have a type.
-    SymbolicCollection packets(SymbolicState state, Class<?> messageType) {
+    public SymbolicCollection packets(SymbolicState state, Class<?> messageType) {
         return state.network()
                 .distinctPackets(Values.filter(messageClasses(), messageType::isAssignableFrom));
     }
 
-    SymbolicCollection packetsTo(SymbolicState state, Class<?> messageType, Value hostId) {
+    public SymbolicCollection packetsTo(SymbolicState state, Class<?> messageType, Value hostId) {
         return packets(state, messageType)
                 .filter(packet ->
                         Equality.of(packet.field(SymbolicNetwork.DESTINATION_FIELD), hostId));
@@ -200,8 +220,8 @@ public final class TransitionSystem {
     }
 
     /// Evaluates a step once, for many conditions on its successors.
-    public Successors successorsOf(SymbolicState state, String stepName) {
-        return new Successors(condition -> anySuccessor(state, stepName, condition));
+    public Cases<SymbolicState> successorsOf(SymbolicState state, String stepName) {
+        return new Cases<>(condition -> anySuccessor(state, stepName, condition));
     }
 
     /// Evaluates a condition on every form that a successor can have, to find unsupported constructs.
@@ -224,7 +244,7 @@ public final class TransitionSystem {
     }
 
     /// Returns the condition that the named step can go in a way that satisfies a condition.
-    Term anyStep(
+    public Term anyStep(
             SymbolicState state,
             String stepName,
             Certainty certainty,

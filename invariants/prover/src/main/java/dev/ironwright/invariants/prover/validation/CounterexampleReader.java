@@ -1,16 +1,22 @@
 package dev.ironwright.invariants.prover.validation;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.prover.liveness.SymbolicFairness;
 import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.system.Property;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.system.SymbolicModel;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.BoundsType;
@@ -21,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -90,6 +97,60 @@ public record CounterexampleReader(
         } catch (IllegalArgumentException | MistakeException | StateSampler.OverflowException _) {
             return Optional.empty();
         }
+    }
+
+    /// A state, with the actions that can change it in the compiled model.
+    public record ShownState(
+            ModelSizes.SizedInstance size,
+            GlobalState state,
+            List<String> enabledActions,
+            List<HostId> down,
+            Map<String, Object> tuple) {}
+
+    /// Returns the state of a model, unless it is not valid.
+    ///
+    /// @param constants the values that identify the tuple of a liveness claim
+    public Optional<ShownState> show(Interpretation solution, Map<String, Value> constants) {
+        return sizeOf(solution)
+                .flatMap(size -> {
+                    try {
+                        var sampler = new StateSampler(size.instance(), 0, 0);
+                        var start = sampler.normalize(stateOf(solution));
+                        var down =
+                                Values.filter(
+                                        size.instance().hosts(),
+                                        it ->
+                                                solution.satisfies(
+                                                        Term.function(
+                                                                SymbolicFairness.downFunction(
+                                                                        it.role()),
+                                                                true,
+                                                                List.of(Term.number(it.index())))));
+                        var actions =
+                                sampler.changesFrom(start).orElse(List.of()).stream()
+                                        .filter(it ->
+                                                it.step() instanceof Step.Shared
+                                                        || (it.step() instanceof Step.Taken taken
+                                                                && !down.contains(taken.host())))
+                                        .map(StateSampler.Transition::stepName)
+                                        .distinct()
+                                        .toList();
+                        return Optional.of(
+                                new ShownState(
+                                        size,
+                                        start,
+                                        actions,
+                                        down,
+                                        ImmutableMap.copyOf(
+                                                Maps.transformValues(
+                                                        constants,
+                                                        new ValueDecoder(solution)::decode))));
+                    } catch (IllegalArgumentException
+                            | MistakeException
+                            | StateSampler.OverflowException _) {
+                        return Optional.empty();
+                    }
+                });
     }
 
     /// Removes the other actions, which might fail in the same state.

@@ -2,9 +2,13 @@ package dev.ironwright.invariants.prover.validation;
 
 import com.google.common.collect.Maps;
 
+import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.BoundsType;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
@@ -33,6 +37,7 @@ public final class ModelSizes {
 
     private static final int MAX_LARGE_INSTANCES = 4;
     private static final int MAX_ACTION_INSTANCES = 5000;
+    private static final int MAX_INITIAL_STATES = 10_000;
 
     /// The greatest size that a bound is given to suit a change in another.
     private static final int MAX_ADJUSTED_SIZE = 25;
@@ -114,6 +119,24 @@ public final class ModelSizes {
                 model.limits(),
                 List.of(),
                 model.protocol());
+    }
+
+    private ModelSizes(ModelSizes sizes, SizedInstance base) {
+        model = sizes.model;
+        fixedBoundNames = sizes.fixedBoundNames;
+        networkOverride = sizes.networkOverride;
+        this.base = base;
+    }
+
+    /// Returns the sizes around the nearby instance that enables the most of these claims.
+    public ModelSizes enabling(List<ClaimType> claims) {
+        if (base.instance.model().claims().containsAll(claims)) {
+            return this;
+        }
+        Comparator<SizedInstance> byEnabled =
+                Comparator.comparingLong(it ->
+                        claims.stream().filter(it.instance.model().claims()::contains).count());
+        return new ModelSizes(this, Collections.max(nearby(), byEnabled));
     }
 
     /// Returns the model without the maximums that are not kept.
@@ -198,8 +221,29 @@ public final class ModelSizes {
                         ascendingSizes.stream()
                                 .filter(size -> size > sizeOf(name))
                                 .flatMap(size -> tryInstantiate(resized(name, size)))
-                                .takeWhile(ModelSizes::hasFewActions))
+                                .takeWhile(it ->
+                                        hasFewActions(it) && hasFewInitialStates(it.instance)))
                 .toList();
+    }
+
+    /// A search builds all initial states before its limit applies.
+    private static boolean hasFewInitialStates(Instance instance) {
+        double count = 1;
+        int index = 0;
+        for (var role : instance.setup().roles()) {
+            for (int i = 0; i < role.hosts(); i++) {
+                count *= choiceCount(role, instance.local(index++));
+            }
+        }
+        return count <= MAX_INITIAL_STATES;
+    }
+
+    private static int choiceCount(Setup.Role<?> role, Local at) {
+        try {
+            return role.start().apply(at) instanceof Outcome.OneOf<?>(var moves) ? moves.size() : 1;
+        } catch (RuntimeException | AssertionError _) {
+            return 1; // The search reports it.
+        }
     }
 
     static boolean hasFewActions(SizedInstance sized) {

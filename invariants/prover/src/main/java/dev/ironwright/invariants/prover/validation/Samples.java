@@ -26,6 +26,7 @@ public final class Samples {
     private static final int LARGE_WALK_COUNT = 2;
     private static final int WALK_LENGTH = 50;
     private static final int STATES_PER_GUESS = 500;
+    private static final int MAX_PACKETS = 64;
 
     /// The number of small sizes above which they share the work, as in a model with many bounds.
     private static final int FULLY_SAMPLED_SIZES = 12;
@@ -106,6 +107,16 @@ public final class Samples {
                         allSatisfy(
                                 it.role().isPresent() ? states : thinned(states, STATES_PER_GUESS),
                                 it));
+    }
+
+    /// Thins out a full network, because a step's formula may be cubic in the number of packets.
+    static GlobalState withFewPackets(GlobalState state) {
+        return new GlobalState(
+                state.hosts(),
+                thinned(state.network(), MAX_PACKETS),
+                state.shared(),
+                state.ghost(),
+                state.environment());
     }
 
     /// Returns at most `count` evenly spaced elements.

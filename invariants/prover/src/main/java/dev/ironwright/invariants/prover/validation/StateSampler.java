@@ -9,6 +9,7 @@ import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.FixedTuples;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.value.Translation;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,8 +76,19 @@ final class StateSampler {
     private final List<GlobalState> initialStates;
     private final List<GlobalState> reachedStates = new ArrayList<>();
 
+    private final boolean keepsEnvironment;
+
     StateSampler(Instance declaredInstance, int walkCount, int walkLength) {
-        instance = relax(declaredInstance);
+        this(declaredInstance, false, walkCount, walkLength);
+    }
+
+    /// Creates a sampler.
+    ///
+    /// @param keepsEnvironment whether queues keep their order, and faults last and spend their budgets
+    StateSampler(
+            Instance declaredInstance, boolean keepsEnvironment, int walkCount, int walkLength) {
+        this.keepsEnvironment = keepsEnvironment;
+        instance = relax(declaredInstance, keepsEnvironment);
         tables = new Tables(withClaims(List.of()));
         codec = new StateVectorCodec(tables);
         rows = new Row[tables.rowsAtMost()];
@@ -85,7 +98,7 @@ final class StateSampler {
         }
     }
 
-    private static Instance relax(Instance instance) {
+    private static Instance relax(Instance instance, boolean keepsEnvironment) {
         var setup = instance.setup();
         var network =
                 switch (setup.network()) {
@@ -105,11 +118,13 @@ final class StateSampler {
                 new Setup(
                         Values.<Setup.Role<?>, Setup.Role<?>>map(
                                 setup.roles(), StateSampler::withFewInitialStates),
-                        network,
+                        keepsEnvironment ? setup.network() : network,
                         setup.shared(),
                         setup.ghost(),
                         List.of(),
-                        Values.map(assumptions, StateSampler::withoutPartitions));
+                        keepsEnvironment
+                                ? assumptions
+                                : Values.map(assumptions, StateSampler::withoutPartitions));
         return new Instance(
                 instance.model(),
                 instance.bounds(),
@@ -146,6 +161,9 @@ final class StateSampler {
     }
 
     private GlobalState withInitialEnvironment(GlobalState state) {
+        if (keepsEnvironment) {
+            return state;
+        }
         return new GlobalState(
                 state.hosts(),
                 state.network(),
@@ -298,6 +316,18 @@ final class StateSampler {
                 && exception.mistake().what().contains("overflow")) {
             throw new OverflowException();
         }
+    }
+
+    /// Returns the transitions that change a state, or empty if a step fails.
+    Optional<List<Transition>> changesFrom(GlobalState state) {
+        return transitionsFrom(codec.encode(state), false);
+    }
+
+    /// Returns a function for each tuple of a liveness claim, which gives the claim's record in a state.
+    List<Function<GlobalState, Claim>> tuplesOf(ClaimType claim) {
+        return Values.map(
+                new FixedTuples(tables).of(claim, () -> (_, _) -> 0),
+                tuple -> state -> tuple.at(codec.encode(state)));
     }
 
     /// Returns whether a claim holds at the end of a trace. A claim that throws does not hold.

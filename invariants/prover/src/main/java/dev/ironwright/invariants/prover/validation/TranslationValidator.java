@@ -8,7 +8,7 @@ import dev.ironwright.invariants.prover.logic.ModuloAxioms;
 import dev.ironwright.invariants.prover.logic.SmtLib;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
-import dev.ironwright.invariants.prover.system.Successors;
+import dev.ironwright.invariants.prover.system.Cases;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.system.SymbolicModel;
 import dev.ironwright.invariants.prover.system.SymbolicState;
@@ -47,7 +47,7 @@ public final class TranslationValidator {
     private final SymbolicState next;
     private final Aggregates aggregates = new Aggregates();
     private final Map<String, Formula> formulasByName = new LinkedHashMap<>();
-    private final Map<String, Successors> successorsByStep = new HashMap<>();
+    private final Map<String, Cases<SymbolicState>> successorsByStep = new HashMap<>();
     private int comparisonCount;
 
     /// A translated formula.
@@ -83,7 +83,7 @@ public final class TranslationValidator {
             for (int i = 0;
                     i < (size.isLarge() ? LARGE_SAMPLE_COUNT : samples.shareOf(SMALL_SAMPLE_COUNT));
                     i++) {
-                var state = i == 0 ? initialState : sampler.mixedState();
+                var state = Samples.withFewPackets(i == 0 ? initialState : sampler.mixedState());
                 var comparison = new Comparison(size, state, state);
                 try {
                     comparison.compareClaims();
@@ -109,7 +109,7 @@ public final class TranslationValidator {
         return comparisonCount;
     }
 
-    private Successors successorsOf(String stepName) {
+    private Cases<SymbolicState> successorsOf(String stepName) {
         return successorsByStep.computeIfAbsent(
                 stepName, _ -> system.successorsOf(current, stepName));
     }
@@ -215,6 +215,7 @@ public final class TranslationValidator {
                             .compareTransition(transition);
                 }
                 if (!stepTransitions.isEmpty()
+                        && !claims.isEmpty()
                         && stepTransitions.size() <= MAX_OBLIGATION_SUCCESSORS) {
                     compareObligation(stepName, stepTransitions, size.sampler().choose(claims));
                 }

@@ -6,7 +6,7 @@ import dev.ironwright.protocols.Values;
 
 import java.util.List;
 
-/// The symbolic counterpart of `Faults`. A budget is reduced to whether it is positive, so a proof
+/// The symbolic counterpart of `Faults`. For safety, a budget is reduced to whether it is positive, so a proof
 /// covers any number of faults of that kind.
 ///
 /// @param allowsDrops the condition on the bounds under which packets may be dropped
@@ -22,7 +22,8 @@ public record SymbolicFaults(
     ///
     /// @param isAllowed the condition on the bounds under which they may occur
     /// @param statesAfterCrash the lambda that returns the list of a crashed host's possible states
-    public record RoleCrashes(Class<?> stateClass, Term isAllowed, Value statesAfterCrash) {}
+    public record RoleCrashes(
+            Class<?> stateClass, Term isAllowed, Term budget, Value statesAfterCrash) {}
 
     public SymbolicFaults withCrashes(RoleCrashes newCrashes) {
         return new SymbolicFaults(
@@ -57,6 +58,7 @@ public record SymbolicFaults(
                                                 Terms.not(
                                                         laterFaults.allowsCrashesOf(
                                                                 earlierCrashes.stateClass))),
+                                        earlierCrashes.budget,
                                         earlierCrashes.statesAfterCrash));
         return new SymbolicFaults(
                 Values.concat(remainingCrashes, laterFaults.crashes),

@@ -158,6 +158,16 @@ public final class UnknownValues {
                 prefix + StatePaths.ofPackets(messageClass), !countsCopies, packetTuple);
     }
 
+    /// Returns one packet with a class of message.
+    public Value packet(Class<?> messageClass) {
+        var path = StatePaths.ofPackets(messageClass);
+        return Value.composite(
+                Packet.class,
+                read(HostId.class, StatePaths.field(path, "source"), List.of()),
+                read(HostId.class, StatePaths.field(path, "destination"), List.of()),
+                read(messageClass, StatePaths.field(path, "message"), List.of()));
+    }
+
     /// Returns the distinct packets with one class of message.
     public SymbolicCollection packets(Class<?> messageClass, boolean countsCopies) {
         var path = StatePaths.ofPackets(messageClass);

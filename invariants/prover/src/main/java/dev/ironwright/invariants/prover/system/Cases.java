@@ -4,6 +4,7 @@ import dev.ironwright.invariants.prover.logic.Rewriter;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Rejections;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.protocols.Values;
 
@@ -12,35 +13,41 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.Function;
 
-/// The results of one step from one state. The step's code is evaluated once, to a formula with a
-/// placeholder for each way in which it can end.
-public final class Successors {
-    private static final String PLACEHOLDER = "successor!";
+/// The ways in which some code can end, such as the successors of a step. The code is evaluated
+/// once, to a formula with a placeholder for each case.
+public final class Cases<T> {
+    private static final String PLACEHOLDER = "case!";
 
-    /// A successor, with the variables on which it depends.
-    private record Case(SymbolicState state, List<Term> variables) {}
+    /// A result, with the variables on which it depends.
+    private record Case<T>(T value, List<Term> variables) {}
 
-    private final List<Case> cases = new ArrayList<>();
+    private final List<Case<T>> cases = new ArrayList<>();
     private final Term template;
     private final boolean isApproximate;
 
-    /// Evaluates a step, given as the function that tests whether any successor satisfies a condition.
-    public Successors(Function<Function<SymbolicState, Term>, Term> step) {
-        assert Translation.boundVariables().isEmpty();
+    /// Evaluates code, given as the function that tests whether any result satisfies a condition.
+    public Cases(Function<Function<T, Term>, Term> anyMatch) {
         int approximationCount = Translation.approximationCount();
-        template = Failures.ignored(() -> step.apply(this::placeholderFor));
+        template = Failures.ignored(() -> anyMatch.apply(this::placeholderFor));
         isApproximate = Translation.approximationCount() != approximationCount;
+        assert template.isClosed() || Rejections.areCollected();
     }
 
-    private Term placeholderFor(SymbolicState successor) {
+    private Term placeholderFor(T value) {
         var variables = Translation.boundVariables();
-        cases.add(new Case(successor, variables));
+        cases.add(new Case<>(value, variables));
         return Term.function(
                 PLACEHOLDER, true, Values.prepend(Term.number(cases.size() - 1), variables));
     }
 
-    /// Returns the condition that some successor satisfies a condition. Exceptions are not recorded.
-    public Term anyMatch(Function<SymbolicState, Term> condition) {
+    /// Returns the results, whose terms have a meaning only within [#anyMatch].
+    public List<T> values() {
+        return Values.map(cases, Case::value);
+    }
+
+    /// Returns the condition that some result satisfies a condition. Exceptions are not recorded.
+    /// Nested calls share their variables, so they must not relate two results.
+    public Term anyMatch(Function<T, Term> condition) {
         if (isApproximate) {
             Translation.noteApproximation();
         }
@@ -51,7 +58,7 @@ public final class Successors {
                                 Translation.binding(
                                         it.variables,
                                         () ->
-                                                Failures.attempt(() -> condition.apply(it.state))
+                                                Failures.attempt(() -> condition.apply(it.value))
                                                         .result()));
         if (results.stream().allMatch(Term::isFalse)) {
             return Terms.FALSE;
@@ -68,7 +75,9 @@ public final class Successors {
                     for (int i = 0; i < variables.size(); i++) {
                         substitution.put(variables.get(i), term.argument(i + 1));
                     }
-                    return Rewriter.substitute(results.get(index), substitution);
+                    return variables.isEmpty()
+                            ? results.get(index)
+                            : Rewriter.substitute(results.get(index), substitution);
                 });
     }
 }

@@ -1,0 +1,2 @@
+/// A model with a liveness claim.
+package dev.ironwright.junit.lamps;

@@ -1,0 +1,175 @@
+package dev.ironwright.invariants.prover.liveness;
+
+import static dev.ironwright.invariants.prover.logic.Terms.and;
+import static dev.ironwright.invariants.prover.logic.Terms.atMost;
+import static dev.ironwright.invariants.prover.logic.Terms.equal;
+import static dev.ironwright.invariants.prover.logic.Terms.not;
+import static dev.ironwright.invariants.prover.logic.Terms.or;
+
+import dev.ironwright.invariants.prover.library.Links;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
+import dev.ironwright.invariants.prover.system.SymbolicState;
+import dev.ironwright.invariants.prover.system.SymbolicStep;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Values;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// Proves a `Chain` by the rule WF1 for the link at an arbitrary position. The position is the rank.
+///
+/// @param exampleLinks the links at one size, as sentences for the report
+record ChainProof(Queries queries, SymbolicFairness fairness, List<String> exampleLinks) {
+    private static final Term POSITION = Term.function("link!position", false, List.of());
+    private static final Term NEXT = Terms.plus(POSITION, Terms.ONE);
+
+    LivenessResult prove() {
+        var claim = queries.claim();
+        var state = queries.state();
+        var links = claim.links(state);
+        var link = links.elementAt(POSITION);
+        var isCurrent =
+                and(
+                        Terms.below(POSITION, links.size()),
+                        link.field(1).condition(),
+                        not(hasReached(NEXT, state)));
+        if (queries.refutes("no link is ever pending", Effort.QUICK, () -> isCurrent)) {
+            return LivenessResult.Proved.vacuous(
+                    claim, "no link is ever true while `reached()` is false");
+        }
+
+        var helpers =
+                Values.filter(
+                        fairness.fairSteps(),
+                        it ->
+                                it.kind() == FairStep.Kind.PACKET
+                                        || (it.kind() == FairStep.Kind.HOST
+                                                && !it.isConditional()
+                                                && !it.call().name().endsWith("OneOf")));
+        var violations = violations(link, helpers);
+        for (var violation : violations.entrySet()) {
+            var query = and(isCurrent, violation.getValue());
+            if (!queries.refutes(
+                    "it is false that " + violation.getKey(), Effort.FULL, () -> query)) {
+                return new LivenessResult.Open(
+                        "it was not excluded that " + violation.getKey(),
+                        "If such a state is unreachable, a lemma is missing. Otherwise correct the"
+                                + " links or the fairness.",
+                        queries.formulasOf(List.of(), query),
+                        false);
+            }
+        }
+
+        var used = Values.filter(helpers, it -> !isHelpEnabled(link, it).isFalse());
+        boolean isEntered =
+                queries.refutes(
+                        "every initial state is in the chain",
+                        Effort.FULL,
+                        () ->
+                                queries.system()
+                                        .anyInitialState(it -> not(hasReached(Terms.ZERO, it))));
+        var rule =
+                "Rank: the position in the chain. No step goes back or leaves it. The helpful step"
+                        + " of each link is fair, stays enabled, and advances.";
+        return new LivenessResult.Proved(
+                claim.type().name(),
+                Values.prepend(rule, exampleLinks),
+                used.stream().map(FairStep::fairness).distinct().toList(),
+                isEntered
+                        ? List.of()
+                        : List.of(
+                                "Conditional: the goal follows once a link holds, but an execution"
+                                        + " may start outside the chain and never enter it."));
+    }
+
+    private Map<String, Term> violations(Value link, List<FairStep> helpers) {
+        var state = queries.state();
+        var violations = new LinkedHashMap<String, Term>();
+        var otherLinks = queries.claim().links(queries.system().arbitraryState("other!", Map.of()));
+        violations.put(
+                "the links or their helpful steps depend on the state",
+                not(
+                        and(
+                                equal(queries.claim().links(state).size(), otherLinks.size()),
+                                Equality.of(
+                                        link.field(2), otherLinks.elementAt(POSITION).field(2)))));
+        for (var name : queries.system().stepNames()) {
+            violations.put(
+                    name + " goes back or leaves the chain",
+                    queries.anyStep(name, step -> not(hasReached(POSITION, step.after()))));
+        }
+        for (var helper : helpers) {
+            Function<SymbolicStep, Term> fails =
+                    step ->
+                            Failures.and(
+                                    fairness.anyDeclaration(
+                                            helper,
+                                            () ->
+                                                    fairness.mayBeTakenBy(
+                                                            helper,
+                                                            state,
+                                                            step,
+                                                            it -> isHelper(link, helper, it))),
+                                    () -> not(hasReached(NEXT, step.after())));
+            helper.actions()
+                    .forEach(it ->
+                            violations.merge(
+                                    "the helpful step " + it.name() + " does not advance",
+                                    queries.anyStep(it.name(), fails),
+                                    Terms::or));
+        }
+        violations.put(
+                "a helpful step is unfair or disabled",
+                not(or(Values.map(helpers, it -> isHelpEnabled(link, it)))));
+        return violations;
+    }
+
+    /// A weakly fair step must be enabled throughout its link, so not even a passing fault may stop it.
+    private Term isHelpEnabled(Value link, FairStep helper) {
+        return fairness.anyDeclaration(
+                helper,
+                () ->
+                        fairness.isEnabled(
+                                helper,
+                                queries.state(),
+                                it ->
+                                        and(
+                                                isHelper(link, helper, it),
+                                                helper.isStrong()
+                                                        ? Terms.TRUE
+                                                        : fairness.isNeverInterrupted(
+                                                                helper, it))));
+    }
+
+    private static Term isHelper(Value link, FairStep helper, Value subject) {
+        return Equality.of(
+                link.field(2),
+                helper.kind() == FairStep.Kind.PACKET
+                        ? Links.delivery(subject)
+                        : Links.action(helper.actions().getFirst().record(), subject));
+    }
+
+    /// Returns the condition that the goal or a link from `first` on holds. The explicit positions only guide the solver.
+    private Term hasReached(Term first, SymbolicState state) {
+        var links = queries.claim().links(state);
+        UnaryOperator<Term> holds =
+                i ->
+                        Failures.and(
+                                and(atMost(first, i), Terms.below(i, links.size())),
+                                () -> links.elementAt(i).field(1).condition());
+        var nearby =
+                Values.map(List.of(0, 1, 2), it -> holds.apply(Terms.plus(first, Term.number(it))));
+        return or(
+                queries.claim().goal(state),
+                or(nearby),
+                SymbolicCollection.indices(links.size()).anyMatch(it -> holds.apply(it.term())));
+    }
+}

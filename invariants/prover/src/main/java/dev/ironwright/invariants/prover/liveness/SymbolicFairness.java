@@ -1,0 +1,352 @@
+package dev.ironwright.invariants.prover.liveness;
+
+import static dev.ironwright.invariants.prover.logic.Terms.and;
+import static dev.ironwright.invariants.prover.logic.Terms.atMost;
+import static dev.ironwright.invariants.prover.logic.Terms.equal;
+import static dev.ironwright.invariants.prover.logic.Terms.not;
+import static dev.ironwright.invariants.prover.logic.Terms.or;
+import static dev.ironwright.invariants.prover.logic.Terms.truth;
+
+import dev.ironwright.invariants.prover.library.Outcomes.Certainty;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.system.Cases;
+import dev.ironwright.invariants.prover.system.EnvironmentSteps;
+import dev.ironwright.invariants.prover.system.SymbolicNetwork;
+import dev.ironwright.invariants.prover.system.SymbolicState;
+import dev.ironwright.invariants.prover.system.SymbolicStep;
+import dev.ironwright.invariants.prover.system.TransitionSystem;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Layout;
+import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.Settings;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ActionType;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// The fairness of a setup, after the last fault that has a budget. A condition counts as taken if it
+/// may be, and as enabled only if it certainly is. The reverse of either would be unsound.
+public final class SymbolicFairness {
+    /// The settings that neither force nor disable a step.
+    private static final Set<String> NEUTRAL_SETTINGS =
+            Set.of(
+                    "hosts",
+                    "over",
+                    "shared",
+                    "sharedOneOf",
+                    "ghost",
+                    "withoutGhost",
+                    "faults",
+                    "withoutFaults",
+                    "where",
+                    "symmetric",
+                    "mayStop",
+                    "handlingRetries",
+                    "clients",
+                    "programs",
+                    "boundingSessions",
+                    "requestLimit",
+                    "fairRestart",
+                    "fairHealing");
+
+    private final TransitionSystem system;
+    private final Layout layout;
+    private final Cases<Settings.Call> settings;
+    private final List<FairStep> fairSteps = new ArrayList<>();
+
+    public SymbolicFairness(TransitionSystem system) {
+        this.system = system;
+        layout = system.layout();
+        settings = system.settings();
+        settings.values().stream().distinct().forEach(this::add);
+    }
+
+    private void add(Settings.Call call) {
+        Consumer<List<ActionType>> addGroup =
+                actions ->
+                        fairSteps.add(
+                                new FairStep(
+                                        call,
+                                        FairStep.Kind.HOST,
+                                        call.name().startsWith("strong"),
+                                        actions,
+                                        Message.class));
+        switch (call.name()) {
+            case "weaklyFair", "stronglyFair" ->
+                    actionsOf(call.arguments()).forEach(it -> addGroup.accept(List.of(it)));
+            case "weaklyFairOneOf", "stronglyFairOneOf" ->
+                    addGroup.accept(actionsOf(call.arguments()));
+            case "weaklyFairWhen", "stronglyFairWhen" ->
+                    addGroup.accept(actionsOf(call.arguments().subList(0, 1)));
+            case "roundRobin" ->
+                    system.model().actions().forEach(it -> addGroup.accept(List.of(it)));
+            case "fairDelivery" -> addDeliveries(call);
+            default -> {
+                if (!NEUTRAL_SETTINGS.contains(call.name())) {
+                    throw new UnsupportedConstructException(
+                            "Setup."
+                                    + call.name()
+                                    + " in a liveness proof, because it disables steps",
+                            "Limit the search with a plain Constraint, or state the limit as a"
+                                    + " guard of the actions.");
+                }
+            }
+        }
+    }
+
+    private void addDeliveries(Settings.Call call) {
+        var receivers =
+                Values.filter(
+                        system.model().actions(),
+                        it -> Receive.class.isAssignableFrom(it.record()));
+        for (var message : system.messageClasses()) {
+            var actions =
+                    Values.filter(
+                            receivers, it -> it.message().orElseThrow().isAssignableFrom(message));
+            fairSteps.add(new FairStep(call, FairStep.Kind.PACKET, true, actions, message));
+        }
+        if (layout.network() == Network.ORDERED) {
+            fairSteps.add(
+                    new FairStep(call, FairStep.Kind.CHANNEL, true, receivers, Message.class));
+        }
+    }
+
+    private List<ActionType> actionsOf(List<Value> classes) {
+        return Values.filter(
+                system.model().actions(),
+                action ->
+                        classes.stream()
+                                .anyMatch(it -> it.payloadAs(Class.class) == action.record()));
+    }
+
+    public List<FairStep> fairSteps() {
+        return List.copyOf(fairSteps);
+    }
+
+    private Term declares(String name) {
+        return settings.anyMatch(it -> truth(it.name().equals(name)));
+    }
+
+    /// Returns the condition that the setup makes a declaration, in some iteration of its loops that
+    /// satisfies a condition. [#isEnabled] and [#mayBeTakenBy] must be called within that condition.
+    public Term anyDeclaration(FairStep fairStep, Supplier<Term> condition) {
+        return settings.anyMatch(it -> it.equals(fairStep.call()) ? condition.get() : Terms.FALSE);
+    }
+
+    /// Returns true for the bounds with which a partition may last forever.
+    public Term mayStayPartitioned() {
+        return and(layout.faults().allowsPartitions(), not(declares("fairHealing")));
+    }
+
+    /// Returns the steps that can occur infinitely often: the actions, and losses without a budget.
+    public List<String> recurringSteps() {
+        boolean keepsLosing = layout.network().loses() || !mayStayPartitioned().isFalse();
+        return Values.filter(
+                system.stepNames(),
+                it ->
+                        system.model().action(it).isPresent()
+                                || (keepsLosing && it.equals(EnvironmentSteps.PACKET_LOSS)));
+    }
+
+    /// Returns the function that tells whether a host of a role never restarts after its last crash.
+    public static String downFunction(String roleName) {
+        return "down!" + roleName;
+    }
+
+    private Term staysUp(Value host) {
+        return and(
+                Values.map(
+                        layout.roles(),
+                        role ->
+                                not(
+                                        and(
+                                                mayCrash(host, role),
+                                                not(declares("fairRestart")),
+                                                Term.function(
+                                                        downFunction(
+                                                                Role.nameOf(role.stateClass())),
+                                                        true,
+                                                        List.of(Role.indexOf(host)))))));
+    }
+
+    private Term mayCrash(Value host, Role role) {
+        return and(
+                Equality.of(host.field(0), role.host(Terms.ZERO).field(0)),
+                layout.faults().allowsCrashesOf(role.stateClass()));
+    }
+
+    /// Returns the condition that no fault ever keeps a host from taking one of the steps.
+    Term isNeverInterrupted(FairStep fairStep, Value host) {
+        boolean receives = fairStep.actions().stream().anyMatch(it -> it.message().isPresent());
+        return not(
+                or(
+                        and(truth(receives), layout.faults().allowsPartitions()),
+                        or(Values.map(layout.roles(), role -> mayCrash(host, role)))));
+    }
+
+    /// Returns the fact that the hosts which stay down do not exceed the crash budget.
+    public Term fewStayDown() {
+        var facts = new ArrayList<Term>();
+        for (var role : layout.roles()) {
+            var declarations = layout.faults().crashesOf(role.stateClass());
+            if (!declarations.isEmpty() && !declares("fairRestart").isTrue()) {
+                var budget =
+                        declarations.stream()
+                                .map(it ->
+                                        Terms.conditional(it.isAllowed(), it.budget(), Terms.ZERO))
+                                .reduce(Terms.ZERO, Terms::plus);
+                facts.add(
+                        atMost(
+                                Terms.minus(role.size(), budget),
+                                role.hosts().count(this::staysUp)));
+            }
+        }
+        return and(facts);
+    }
+
+    /// Returns the sentences that state how long faults last.
+    public List<String> describeFaults() {
+        var sentences = new ArrayList<String>();
+        if (!EnvironmentSteps.describeFaults(system).isEmpty()) {
+            sentences.add("For liveness, the faults stay within their budgets.");
+        }
+        if (!declares("fairRestart").isFalse()) {
+            sentences.add("Where the setup declares fairRestart, every crashed host restarts.");
+        }
+        if (!declares("fairHealing").isFalse()) {
+            sentences.add("Where the setup declares fairHealing, every partition heals.");
+        }
+        return sentences;
+    }
+
+    /// Returns the condition that the condition of a declaration throws.
+    Term fails(SymbolicState state) {
+        return or(
+                fairSteps.stream()
+                        .filter(FairStep::isConditional)
+                        .map(it ->
+                                anyDeclaration(
+                                        it,
+                                        () ->
+                                                Failures.attempt(() ->
+                                                                anyCertainStep(
+                                                                        it, state, _ -> Terms.TRUE))
+                                                        .failure()))
+                        .toList());
+    }
+
+    /// Returns true if a step may satisfy a selected condition. It may change nothing but ghost
+    /// variables, which may be opaque, or the order of a queue.
+    public Term mayBeTakenBy(
+            FairStep fairStep,
+            SymbolicState state,
+            SymbolicStep step,
+            Function<Value, Term> isSelected) {
+        var changesGhost =
+                layout.initialGhost().isPresent()
+                        ? differ(state.ghost(), step.after().ghost())
+                        : declares("ghost");
+        boolean mayReorder = layout.network().ordered() && step.received() != Marker.UNDEFINED;
+        return Failures.and(
+                fairStep.covers(step),
+                () ->
+                        and(
+                                isSelected.apply(fairStep.subjectOf(step)),
+                                or(changes(state, step), changesGhost, truth(mayReorder))));
+    }
+
+    /// Returns true only if a selected condition is enabled.
+    public Term isEnabled(
+            FairStep fairStep, SymbolicState state, Function<Value, Term> isSelected) {
+        return anyCertainStep(
+                fairStep,
+                state,
+                step ->
+                        and(
+                                isSelected.apply(fairStep.subjectOf(step)),
+                                changes(state, step),
+                                staysUp(step.host()),
+                                step.received() == Marker.UNDEFINED
+                                        ? Terms.TRUE
+                                        : canArrive(fairStep, state, step.received())));
+    }
+
+    private Term anyCertainStep(
+            FairStep fairStep, SymbolicState state, Function<SymbolicStep, Term> condition) {
+        return or(
+                Values.map(
+                        fairStep.actions(),
+                        action ->
+                                system.anyStep(
+                                        state,
+                                        action.name(),
+                                        Certainty.CERTAIN,
+                                        step ->
+                                                Failures.and(
+                                                        fairStep.covers(step),
+                                                        () -> condition.apply(step)))));
+    }
+
+    /// The order of a queue is unknown, so the condition must be enabled whichever packet is its head.
+    private Term canArrive(FairStep fairStep, SymbolicState state, Value packet) {
+        if (!layout.network().ordered()) {
+            return not(mayStayPartitioned());
+        }
+        var channel =
+                system.packetsTo(state, Message.class, packet.field(1))
+                        .filter(it -> Equality.of(it.field(0), packet.field(0)));
+        return and(
+                not(mayStayPartitioned()),
+                channel.allMatch(head ->
+                        fairStep.kind() == FairStep.Kind.PACKET
+                                ? Equality.of(head, packet)
+                                : anyCertainStep(
+                                        fairStep,
+                                        state,
+                                        step ->
+                                                and(
+                                                        Equality.of(step.received(), head),
+                                                        changes(state, step)))));
+    }
+
+    /// Returns the condition that an action's step changes a host, the shared variables or the packets.
+    Term changes(SymbolicState state, SymbolicStep step) {
+        boolean consumes = layout.network().consumes();
+        var sent = SymbolicNetwork.sentBy(step.host(), step.move().field(1).elements());
+        var sendsNew =
+                SymbolicNetwork.splitByMessageClass(sent)
+                        .anyMatch(it ->
+                                not(
+                                        consumes
+                                                ? Equality.of(it, step.received())
+                                                : state.packetsOf(
+                                                                SymbolicNetwork.messageClassOf(it))
+                                                        .contains(it)));
+        var changesCopies =
+                consumes && step.received() != Marker.UNDEFINED
+                        ? not(equal(sent.count(it -> Equality.of(it, step.received())), Terms.ONE))
+                        : Terms.FALSE;
+        return or(
+                differ(step.input(), step.move().field(0)),
+                differ(state.shared(), step.after().shared()),
+                sendsNew,
+                changesCopies);
+    }
+
+    private static Term differ(Value before, Value after) {
+        return before.equals(after) ? Terms.FALSE : not(Equality.of(before, after));
+    }
+}

@@ -1,0 +1,265 @@
+package dev.ironwright.invariants.prover.liveness;
+
+import static dev.ironwright.invariants.prover.logic.Terms.and;
+import static dev.ironwright.invariants.prover.logic.Terms.equal;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.system.SymbolicClaim;
+import dev.ironwright.invariants.prover.system.SymbolicNetwork;
+import dev.ironwright.invariants.prover.system.SymbolicState;
+import dev.ironwright.invariants.prover.system.TransitionSystem;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.StatePaths;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.UnknownValues;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Chain;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.LeadsTo;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Rank;
+import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Component;
+import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.Records;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// A liveness claim for one arbitrary tuple, whose hosts, packets and parameters are unknown constants.
+public final class TemporalClaim {
+    private final TransitionSystem system;
+    private final ClaimType type;
+    private final Map<String, Role> rolesByPath;
+    private final Map<String, Value> constants = new LinkedHashMap<>();
+    private final List<Term> assumptions = new ArrayList<>();
+    private final List<Value> packets = new ArrayList<>();
+    private final List<Function<SymbolicState, Value>> components = new ArrayList<>();
+
+    /// Binds the components of a claim.
+    ///
+    /// @param rolesByPath the roles of the host ids in all packets that are ever sent
+    public TemporalClaim(TransitionSystem system, ClaimType type, Map<String, Role> rolesByPath) {
+        this.system = system;
+        this.type = type;
+        this.rolesByPath = rolesByPath;
+        if (kinds().size() != 1 || SymbolicClaim.isSafetyClaim(type)) {
+            throw new UnsupportedConstructException(
+                    "a claim of several kinds", "Declare one record for each kind.");
+        }
+        assumptions.add(system.domains().enables(type.record()));
+        var declarations = Records.components(type.record());
+        for (int i = 0; i < declarations.size(); i++) {
+            components.add(bind(type.components().get(i), declarations.get(i).getName()));
+        }
+    }
+
+    private List<Class<?>> kinds() {
+        return Values.filter(
+                List.of(Temporal.class.getPermittedSubclasses()),
+                it -> it.isAssignableFrom(type.record()));
+    }
+
+    private Function<SymbolicState, Value> bind(Component component, String name) {
+        var unknowns =
+                new UnknownValues(
+                        "tuple!" + name + "!",
+                        rolesByPath,
+                        system.evaluator().sources()::requirePlainRecord);
+        return switch (component) {
+            case Component.Hosts(var stateClass) -> {
+                var role = system.layout().role(stateClass);
+                var index =
+                        role.size().equals(Terms.ONE)
+                                ? Terms.ZERO
+                                : unknowns.read(int.class, "index", List.of()).term();
+                assumptions.add(Terms.below(index, role.size()));
+                constants.put(name, role.host(index));
+                yield state -> state.hostsOf(role).elementAt(index);
+            }
+            case Component.Values(var parameter) -> {
+                var value = constant(name, unknowns.read(parameter.type(), "value", List.of()));
+                assumptions.add(
+                        system.domains()
+                                .of(parameter)
+                                .anyMatch(it ->
+                                        it instanceof Value.Scalar
+                                                ? equal(it.term(), value.term())
+                                                : Equality.of(it, value)));
+                yield _ -> value;
+            }
+            case Component.Packets(var message) when message.isRecord() -> {
+                var packet = constant(name, unknowns.packet(message));
+                assumptions.add(
+                        and(
+                                system.layout().hosts().contains(packet.field(0)),
+                                system.layout().hosts().contains(packet.field(1))));
+                packets.add(packet);
+                yield _ -> packet;
+            }
+            case Component.Packets _, Component.Inboxes _, Component.Abstraction _ ->
+                    throw unsupported(name);
+            default ->
+                    state ->
+                            SymbolicClaim.rangeOf(system, type, component, state)
+                                    .elementAt(Terms.ZERO);
+        };
+    }
+
+    private Value constant(String name, Value value) {
+        if (!Equality.hasTuple(value)) {
+            throw unsupported(name);
+        }
+        constants.put(name, value);
+        return value;
+    }
+
+    private static UnsupportedConstructException unsupported(String name) {
+        return new UnsupportedConstructException(
+                "the component " + name + " of a liveness claim",
+                "Use hosts, parameters, Packets, or a Packet of one record without collections.");
+    }
+
+    public ClaimType type() {
+        return type;
+    }
+
+    /// Returns the host ids, packets and parameters of the tuple, by component name.
+    public Map<String, Value> constants() {
+        return Collections.unmodifiableMap(constants);
+    }
+
+    /// Returns the condition that the bounds enable the claim, and that the tuple exists.
+    public Term applies() {
+        return and(assumptions);
+    }
+
+    /// Returns the hosts that the tuple names, and those that are alone in their role.
+    Map<String, Value> hosts() {
+        var hosts = new LinkedHashMap<String, Value>();
+        constants.forEach((name, value) -> {
+            if (packets.contains(value)) {
+                hosts.put("the source of " + name, value.field(0));
+                hosts.put("the destination of " + name, value.field(1));
+            } else if (value instanceof Value.Composite it && it.type() == HostId.class) {
+                hosts.put(name, value);
+            }
+        });
+        for (var role : system.layout().roles()) {
+            if (role.size().equals(Terms.ONE) && !hosts.containsValue(role.host(Terms.ZERO))) {
+                hosts.putIfAbsent(Role.nameOf(role.stateClass()) + "0", role.host(Terms.ZERO));
+            }
+        }
+        return hosts;
+    }
+
+    private Value call(SymbolicState state, Class<?> owner, String method, Value... arguments) {
+        var instance =
+                system.evaluator()
+                        .construct(type.record(), Values.map(components, it -> it.apply(state)));
+        return system.evaluator().call(instance, owner, method, arguments);
+    }
+
+    String goalName() {
+        return type.is(LeadsTo.class) ? "to" : type.is(Chain.class) ? "reached" : "holds";
+    }
+
+    /// Returns the goal. Like all conditions of the claim it is exact, because one that depends on an
+    /// order has no term.
+    public Term goal(SymbolicState state) {
+        return call(state, kinds().getFirst(), goalName()).condition();
+    }
+
+    /// Returns the condition under which a state of a `LeadsTo` or a `Chain` must lead to the goal.
+    public Term trigger(SymbolicState state) {
+        var areInFlight =
+                and(
+                        Values.map(
+                                packets,
+                                it ->
+                                        system.packets(state, SymbolicNetwork.messageClassOf(it))
+                                                .contains(it)));
+        if (type.is(Chain.class)) {
+            return and(areInFlight, links(state).anyMatch(link -> link.field(1).condition()));
+        }
+        return type.is(LeadsTo.class)
+                ? Failures.and(areInFlight, () -> call(state, LeadsTo.class, "from").condition())
+                : Terms.TRUE;
+    }
+
+    public SymbolicCollection links(SymbolicState state) {
+        return call(state, Chain.class, "links").elements();
+    }
+
+    /// Returns the methods that are marked [Rank].
+    public List<Method> rankMethods() {
+        var declared = List.of(type.record().getDeclaredMethods());
+        var methods =
+                declared.stream()
+                        .filter(it -> it.isAnnotationPresent(Rank.class))
+                        .sorted(Comparator.comparing(Method::getName))
+                        .toList();
+        for (var method : methods) {
+            boolean hasValidParameters =
+                    method.getParameterCount() == 0 || rankedMessageOf(method).isPresent();
+            boolean isOverloaded =
+                    Values.filter(declared, it -> it.getName().equals(method.getName())).size() > 1;
+            if (!hasValidParameters
+                    || isOverloaded
+                    || !Set.of(int.class, long.class).contains(method.getReturnType())) {
+                throw Mistake.malformed(
+                        type.record(),
+                        "the @Rank method " + method.getName() + " has an invalid signature",
+                        "Give it its own name, return int or long, and take no parameter or one"
+                                + " Packet of a message record.");
+            }
+        }
+        return methods;
+    }
+
+    static Optional<Class<?>> rankedMessageOf(Method method) {
+        return List.of(method.getParameterTypes()).equals(List.of(Packet.class))
+                ? Optional.<Class<?>>of(
+                                StatePaths.rawClassOf(
+                                        StatePaths.elementTypeOf(
+                                                method.getGenericParameterTypes()[0])))
+                        .filter(Class::isRecord)
+                : Optional.empty();
+    }
+
+    Term rank(SymbolicState state, Method method, Value... packet) {
+        return call(state, type.record(), method.getName(), packet).term();
+    }
+
+    /// Returns the condition that a method of the claim throws.
+    public Term fails(SymbolicState state) {
+        return Failures.attempt(
+                        () -> {
+                            for (var method : rankMethods()) {
+                                rankedMessageOf(method)
+                                        .ifPresentOrElse(
+                                                message ->
+                                                        system.packets(state, message)
+                                                                .forEachSymbolicElement(it ->
+                                                                        rank(state, method, it)),
+                                                () -> rank(state, method));
+                            }
+                            return and(goal(state), trigger(state));
+                        })
+                .failure();
+    }
+}
