@@ -4,6 +4,7 @@ import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.LeadsTo;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Network;
@@ -14,13 +15,19 @@ import dev.ironwright.protocols.Range;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.When;
 
 /// A server grants one lock to its clients, over a network that delivers each packet once.
 ///
 /// `MutualExclusion` is true but not inductive: `infer lock-server` finds the missing lemmas.
 public final class LockServer implements Protocol<LockServer.Bounds> {
 
-    public record Bounds(@Default("3") @Range(min = 1, max = 20) int clients) {}
+    ///
+    /// The bounds of the search.
+    ///
+    /// @param fair whether to assume fairness, and check liveness
+    public record Bounds(
+            @Default("3") @Range(min = 1, max = 20) int clients, @Default("false") boolean fair) {}
 
     /// The server, which is free while it has the lock itself.
     public record Server(boolean free) {}
@@ -45,11 +52,16 @@ public final class LockServer implements Protocol<LockServer.Bounds> {
 
     @Override
     public Setup setup(Bounds bounds) {
-        return new Setup()
-                .hosts(Server.class, 1, _ -> Outcome.to(new Server(true)))
-                .hosts(Client.class, bounds.clients(), _ -> Outcome.to(new Client(Stage.IDLE)))
-                .over(Network.UNORDERED)
-                .symmetric(Client.class);
+        var setup =
+                new Setup()
+                        .hosts(Server.class, 1, _ -> Outcome.to(new Server(true)))
+                        .hosts(
+                                Client.class,
+                                bounds.clients(),
+                                _ -> Outcome.to(new Client(Stage.IDLE)))
+                        .over(Network.UNORDERED)
+                        .symmetric(Client.class);
+        return bounds.fair() ? setup.weaklyFair(Leave.class).fairDelivery() : setup;
     }
 
     /// An idle client requests the lock.
@@ -109,6 +121,20 @@ public final class LockServer implements Protocol<LockServer.Bounds> {
     public record LockIsHeld(At<Client> client) implements Reachable {
         @Override
         public boolean holds() {
+            return client.state().stage() == Stage.HOLDING;
+        }
+    }
+
+    /// A client that waits gets the lock.
+    @When("fair")
+    public record NoStarvation(At<Client> client) implements LeadsTo {
+        @Override
+        public boolean from() {
+            return client.state().stage() == Stage.WAITING;
+        }
+
+        @Override
+        public boolean to() {
             return client.state().stage() == Stage.HOLDING;
         }
     }

@@ -1,9 +1,11 @@
 package dev.ironwright.samples.lockserver;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.Hosts;
 import dev.ironwright.samples.lockserver.LockServer.Client;
 import dev.ironwright.samples.lockserver.LockServer.Grant;
 import dev.ironwright.samples.lockserver.LockServer.Release;
+import dev.ironwright.samples.lockserver.LockServer.Request;
 import dev.ironwright.samples.lockserver.LockServer.Server;
 import dev.ironwright.samples.lockserver.LockServer.Stage;
 
@@ -72,6 +74,33 @@ interface LockServerLemmas {
         @Override
         public boolean holds() {
             return first.equals(second);
+        }
+    }
+
+    /// For liveness: the request or the grant of a waiting client is under way.
+    record WaitingIsPending(At<Client> client, Packets<Request> requests, Packets<Grant> grants)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            return client.state().stage() != Stage.WAITING
+                    || requests.stream().anyMatch(it -> it.source().equals(client.id()))
+                    || grants.stream().anyMatch(it -> it.destination().equals(client.id()));
+        }
+    }
+
+    /// For liveness: the lock is never lost.
+    record LockIsSomewhere(
+            At<Server> server,
+            Hosts<Client> clients,
+            Packets<Grant> grants,
+            Packets<Release> releases)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            return server.state().free()
+                    || !grants.isEmpty()
+                    || !releases.isEmpty()
+                    || clients.states().anyMatch(it -> it.stage() == Stage.HOLDING);
         }
     }
 }

@@ -163,4 +163,26 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
             };
         }
     }
+
+    /// The node with the greatest name becomes the leader. Unlike the chain, this claim does not read
+    /// the order of a queue, so `prove` can prove it.
+    @When("fair")
+    public record GreatestIsElected(At<Node> node, Hosts<Node> all) implements LeadsTo {
+        @Override
+        public boolean from() {
+            return all.states().allMatch(other -> other.name() <= node.state().name());
+        }
+
+        @Override
+        public boolean to() {
+            return node.state().status() == Status.LEADER;
+        }
+
+        /// No candidacy passes the greatest node, so each comes closer to it.
+        @Rank
+        int hops(Packet<Candidacy> candidacy) {
+            int hops = node.id().index() - candidacy.destination().index();
+            return hops < 0 ? hops + all.size() : hops;
+        }
+    }
 }

@@ -1,12 +1,33 @@
 package dev.ironwright.samples.ringelection;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.Hosts;
 import dev.ironwright.samples.ringelection.RingElection.Bounds;
 import dev.ironwright.samples.ringelection.RingElection.Candidacy;
 import dev.ironwright.samples.ringelection.RingElection.Node;
+import dev.ironwright.samples.ringelection.RingElection.Status;
 
 /// The lemmas for `prove`.
 @ProofOnly
+@Proof(
+        of = RingElection.LeaderIsTheGreatest.class,
+        uses = {
+            RingElectionLemmas.NodeKeepsItsName.class,
+            RingElectionLemmas.PassedNodesAreLower.class
+        })
+@Proof(
+        of = RingElection.OneLeader.class,
+        followsFrom = {
+            RingElectionLemmas.NodeKeepsItsName.class,
+            RingElection.LeaderIsTheGreatest.class
+        })
+@Proof(
+        of = RingElection.GreatestIsElected.class,
+        uses = {
+            RingElectionLemmas.NodeKeepsItsName.class,
+            RingElectionLemmas.CandidacyIsGenuine.class,
+            RingElectionLemmas.GreatestIsUnderWay.class
+        })
 interface RingElectionLemmas {
 
     /// Returns true if `first` comes before `second` on the ring, starting from `origin`.
@@ -17,6 +38,7 @@ interface RingElectionLemmas {
     }
 
     /// Each node keeps the identifier that the bounds give it.
+    @Proof
     record NodeKeepsItsName(At<Node> node, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
@@ -25,6 +47,7 @@ interface RingElectionLemmas {
     }
 
     /// A candidacy has passed only nodes with lower identifiers.
+    @Proof(uses = NodeKeepsItsName.class)
     record PassedNodesAreLower(At<Node> candidate, At<Node> node, Packet<Candidacy> candidacy)
             implements Invariant {
         @Override
@@ -32,6 +55,29 @@ interface RingElectionLemmas {
             return candidate.state().name() != candidacy.message().name()
                     || !comesFirst(node.id(), candidacy.source(), candidate.id())
                     || node.state().name() < candidacy.message().name();
+        }
+    }
+
+    /// For liveness: a candidacy has the name of a node, so none passes the greatest.
+    @Proof
+    record CandidacyIsGenuine(Packet<Candidacy> candidacy, Hosts<Node> all) implements Invariant {
+        @Override
+        public boolean holds() {
+            return all.states().anyMatch(node -> node.name() == candidacy.message().name());
+        }
+    }
+
+    /// For liveness: once the greatest node stands, its name is in the network until it leads.
+    @Proof(uses = {NodeKeepsItsName.class, CandidacyIsGenuine.class})
+    record GreatestIsUnderWay(At<Node> node, Hosts<Node> all, Packets<Candidacy> sent)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            var self = node.state();
+            return all.states().anyMatch(other -> other.name() > self.name())
+                    || self.status() == Status.IDLE
+                    || self.status() == Status.LEADER
+                    || sent.messages().anyMatch(it -> it.name() == self.name());
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.ironwright.samples.twophasecommit.TwoPhaseCommit.Prepared;
 import dev.ironwright.samples.twophasecommit.TwoPhaseCommit.ResourceManager;
 import dev.ironwright.samples.twophasecommit.TwoPhaseCommit.Stage;
 import dev.ironwright.samples.twophasecommit.TwoPhaseCommit.TransactionManager;
+import dev.ironwright.samples.twophasecommit.TwoPhaseCommit.TwoPhaseMessage;
 
 /// The lemmas for `prove`, which imply consistency and the refinement.
 @ProofOnly
@@ -94,6 +95,21 @@ interface TwoPhaseCommitLemmas {
         public boolean holds() {
             return !decider.state().prepared().contains(manager.id())
                     || waitsOrObeys(manager, decider);
+        }
+    }
+
+    /// For liveness: a decision has been sent to every resource manager.
+    record DecisionWasSent(
+            At<TransactionManager> decider,
+            At<ResourceManager> manager,
+            Packets<TwoPhaseMessage> sent)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            var decision = decider.state().decision();
+            TwoPhaseMessage message = decision == Decision.COMMIT ? new Commit() : new Abort();
+            return decision == Decision.NONE
+                    || sent.all().contains(new Packet<>(decider.id(), manager.id(), message));
         }
     }
 }
