@@ -173,7 +173,8 @@ final class InferringProofRun {
                         request.seed(),
                         request.emitDirectory(),
                         budget.remaining(),
-                        strategy);
+                        strategy,
+                        false);
         var prefix = "with " + TextFormat.formatCount(lemmas.size(), "lemma") + ": ";
         var attempt =
                 new Attempt(
