@@ -31,7 +31,8 @@ class SampleLivenessProofsTest {
             two-phase-commit:restarts,   Terminates
             peterson,                    NobodyStarves
             ring-election,               GreatestIsElected
-            lock-server,                 NoStarvation
+                        kv-core:fair,                DelegationArrives
+            lock-server,                   NoStarvation
             paxos-proof:stable-proposer, StableProposerDecides
             proofs/EndlessLock.java,     HoldsAgainAndAgain
             proofs/TicketLock.java,      NoStarvation

@@ -271,21 +271,21 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
 
     /// The writes are those of one map. The next two claims tie the stored values to it.
     public record RefinesOneMap(Written written, Bounds bounds)
-            implements Refinement<OneMap.State> {
+            implements Refinement<MapSpec.State> {
         @Override
         public Specified specification() {
-            return new OneMap().within(bounds);
+            return new MapSpec().within(bounds);
         }
 
         @Override
-        public OneMap.State abstraction() {
-            return new OneMap.State(written.map);
+        public MapSpec.State abstraction() {
+            return new MapSpec.State(written.map);
         }
     }
 
     /// An unreceived delegation has the values in the one map.
     public record CarrierHasTheValue(
-            int key, Packet<Delegate> packet, Hosts<Host> hosts, OneMap.State all)
+            int key, Packet<Delegate> packet, Hosts<Host> hosts, MapSpec.State all)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -295,7 +295,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
     }
 
     /// A read at the owner returns the value in the one map.
-    public record OwnerHasTheValue(int key, At<Host> host, OneMap.State all) implements Invariant {
+    public record OwnerHasTheValue(int key, At<Host> host, MapSpec.State all) implements Invariant {
         @Override
         public boolean holds() {
             return !owns(host, key)

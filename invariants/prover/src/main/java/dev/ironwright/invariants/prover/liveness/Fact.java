@@ -3,7 +3,9 @@ package dev.ironwright.invariants.prover.liveness;
 import static dev.ironwright.invariants.prover.logic.Terms.and;
 
 import dev.ironwright.invariants.prover.logic.Operator;
+import dev.ironwright.invariants.prover.logic.SmtLib;
 import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.protocols.Values;
 
@@ -27,6 +29,8 @@ final class Fact {
         CASE,
         CONTRADICTION
     }
+
+    private static final int MAX_TEXT_LENGTH = 20_000;
 
     private final Kind kind;
     private final String text;
@@ -76,7 +80,14 @@ final class Fact {
     }
 
     Term next(SymbolicState successor) {
-        return termsBySuccessor.computeIfAbsent(successor, it -> withoutCounting(next.apply(it)));
+        return termsBySuccessor.computeIfAbsent(successor, it -> weakened(next.apply(it)));
+    }
+
+    /// A fact about a successor can be so large that it exhausts every query that it is part of.
+    private Term weakened(Term formula) {
+        boolean isTooLarge =
+                kind == Kind.PROGRESS && SmtLib.canonicalText(formula).length() > MAX_TEXT_LENGTH;
+        return isTooLarge ? Terms.TRUE : withoutCounting(formula);
     }
 
     /// Weakens a fact, because sizes slow down every query.

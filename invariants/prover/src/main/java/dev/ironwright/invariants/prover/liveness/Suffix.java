@@ -7,6 +7,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
@@ -197,7 +198,9 @@ final class Suffix {
                 (names, known) ->
                         known.containsAll(scope.requires())
                                 && isForbidden(scope, known)
-                                && ((fairStep.isStrong() && isFinite(scope, known))
+                                && ((fairStep.isStrong()
+                                                && (isFinite(scope, known)
+                                                        || gainsNoPacket(scope, names, known)))
                                         || staysEnabled(scope, names, known));
         if (!follows.test(steps, facts)) {
             if (!fairStep.isStrong()) {
@@ -248,6 +251,22 @@ final class Suffix {
                         known,
                         Effort.QUICK,
                         () -> isEnabled(scope, state, it -> not(finiteness.isSmall(it.field(2)))));
+    }
+
+    /// The selected packets are then among the finitely many with which the suffix starts.
+    private boolean gainsNoPacket(Scope scope, List<String> stepNames, List<Fact> known) {
+        var message = scope.fairStep().message();
+        SymbolicCollection.Condition isNew =
+                it ->
+                        Terms.and(
+                                scope.selects().apply(it),
+                                not(state.packetsOf(message).contains(it)));
+        return queries.noStep(
+                scope.key(),
+                scope.name() + " gains no packet",
+                stepNames,
+                known,
+                step -> step.after().packetsOf(message).anyMatch(isNew));
     }
 
     private boolean staysEnabled(Scope scope, List<String> stepNames, List<Fact> known) {

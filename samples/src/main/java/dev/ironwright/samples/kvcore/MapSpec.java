@@ -9,7 +9,7 @@ import dev.ironwright.protocols.Values;
 import java.util.Map;
 
 /// The specification: one map, in which a step changes one key.
-public final class OneMap implements Specification<KvCore.Bounds> {
+public final class MapSpec implements Specification<KvCore.Bounds> {
 
     /// The value of each key.
     public record State(Map<Integer, Integer> map) {}
