@@ -116,7 +116,7 @@ final class SuffixProof {
                         facts.add(
                                 new Fact(
                                         Fact.Kind.BOUND,
-                                        name,
+                                        "the bound " + name,
                                         values.allMatch(it -> Finiteness.exceeds(it.term())),
                                         _ -> Terms.TRUE)));
         return facts;
@@ -321,8 +321,8 @@ final class SuffixProof {
         if (suffix.steps().isEmpty()) {
             return new LivenessResult.Open(
                     "the system may stop short of the goal",
-                    "A lemma is missing: state why a fair step is enabled while the goal is"
-                            + " pending.",
+                    "The claim may be false at large bounds. If it is true, a lemma is missing:"
+                            + " state why a fair step is enabled while the goal is pending.",
                     stop,
                     true);
         }
@@ -343,6 +343,9 @@ final class SuffixProof {
                     " Strong fairness may be missing for %s, which other steps can disable."
                             .formatted(String.join(", ", suffix.interruptedSteps())));
         }
+        advice.append(
+                " If these steps do not concern the claim, the step that should make progress may"
+                        + " lack fairness or a lemma, or depend on opaque code.");
         return new LivenessResult.Open(
                 "these steps may repeat forever: " + String.join(", ", suffix.steps()),
                 advice.toString(),

@@ -28,7 +28,9 @@ public final class AggregateAxioms {
         /// A subset that is as large as its superset equals it.
         STRICT_INCLUSIONS,
         /// The sizes of ranges and of intersections, as Byzantine quorums need them.
-        SPANS
+        SPANS,
+        /// A subset of a role is smaller by one or two if it lacks so many hosts.
+        COMPLEMENTS
     }
 
     private final Aggregates aggregates;
@@ -133,6 +135,8 @@ public final class AggregateAxioms {
         }
         if (selection == Selection.SPANS) {
             addSpanAxioms(family, set, matchingUniverses);
+        } else if (selection == Selection.COMPLEMENTS) {
+            matchingUniverses.forEach(it -> add(List.of(set), complement(set, it)));
         } else {
             addPairAxioms(family, set, matchingUniverses);
         }
@@ -259,6 +263,23 @@ public final class AggregateAxioms {
                         Terms.implies(
                                 Terms.equal(smallerSet.aggregate(), largerSet.aggregate()),
                                 largerSet.isSubsetOf(smallerSet))));
+    }
+
+    private static Term complement(Member set, Member universe) {
+        Function<List<Term>, Term> lacksAnother =
+                first ->
+                        universe.anyMatch(it ->
+                                Terms.not(Terms.or(set.contains(it), Terms.equal(first, it))));
+        var lacksTwo =
+                universe.anyMatch(
+                        it -> Terms.and(Terms.not(set.contains(it)), lacksAnother.apply(it)));
+        var isSmall = Terms.less(Terms.plus(set.aggregate(), Terms.ONE), universe.aggregate());
+        return Terms.and(
+                strictInclusion(set, universe),
+                strictInclusion(universe, set),
+                Terms.implies(
+                        set.isSubsetOf(universe),
+                        Terms.conditional(lacksTwo, isSmall, Terms.not(isSmall))));
     }
 
     /// Two subsets whose sizes together exceed the size of their universe intersect.

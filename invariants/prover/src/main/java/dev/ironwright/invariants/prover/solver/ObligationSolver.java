@@ -198,7 +198,7 @@ public final class ObligationSolver {
             tactics.addAll(List.of(Tactic.MARKED, Tactic.GUIDED));
         }
         if (effort == Effort.FULL) {
-            tactics.addAll(List.of(Tactic.MARKED_STRICT, Tactic.SPANS));
+            tactics.addAll(List.of(Tactic.MARKED_STRICT, Tactic.COMPLEMENTS, Tactic.SPANS));
         }
         return tactics.stream()
                 .map(it -> query(name, premises, goal, it))

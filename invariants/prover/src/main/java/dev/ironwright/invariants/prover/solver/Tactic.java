@@ -27,6 +27,7 @@ enum Tactic {
     GUIDED_INCLUSIONS(400_000, Triggers.GUARDS, Selection.INCLUSIONS),
     GUIDED(400_000, Triggers.GUARDS, Selection.ALL),
     SPANS(400_000, Triggers.GUARDS, Selection.SPANS),
+    COMPLEMENTS(150_000, Triggers.AUTOMATIC, Selection.COMPLEMENTS),
     INTERSECTIONS(1_500_000, Triggers.GUARDS, Selection.INTERSECTIONS),
     INCLUSIONS(1_500_000, Triggers.GUARDS, Selection.INCLUSIONS),
     UNGUIDED(1_500_000, Triggers.RANGES, Selection.ALL);

@@ -112,7 +112,9 @@ record Accumulator(Element variable, Updates.Operation operation, Value initialV
             case PUT -> putAll(elements, contribution, contribution);
             case MERGE -> {
                 if (!elements.isSet() && loop.order() == Loop.Order.OF_COLLECTION) {
-                    throw dependentIterations();
+                    throw new UnsupportedConstructException(
+                            "merge in a loop over a list, whose elements may repeat",
+                            "Loop over a map or a set, such as Set.copyOf(list).");
                 }
                 UnaryOperator<Value> merged = key -> iteration.apply(initialValue, key);
                 elements.map(merged).evaluated();
