@@ -341,7 +341,9 @@ class LivenessProofsTest {
                 argumentOf(source)
                         .caveats()
                         .getFirst()
-                        .startsWith("Bound as rank: the argument needs the limit that key sets"));
+                        .startsWith(
+                                "Bound as rank: the argument needs the limit that the bound  key"
+                                        + " sets"));
     }
 
     @Test

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Poses the obligations of one liveness claim to the solver, with the proved invariants as premises.
 public final class Queries {
@@ -131,7 +132,10 @@ public final class Queries {
                         .toList();
         var goal = and(Failures.attempt(violation).result(), and(counting));
         var title = claim.type().name() + ": " + name;
-        var result = solver.refute(title, assumed, goal, effort);
+        var result =
+                effort == Effort.MATCHING
+                        ? refuteByMatching(title, assumed, goal)
+                        : solver.refute(title, assumed, goal, effort);
         if (!result.isProved()) {
             failedAttempts.add(attempt);
             return false;
@@ -146,6 +150,19 @@ public final class Queries {
         }
         proofs.put(attempt.key, attempt.facts);
         return true;
+    }
+
+    private ObligationSolver.Result refuteByMatching(
+            String title, List<Premise> assumed, Term goal) {
+        UnaryOperator<Term> weaken =
+                it -> Instantiation.restrictTo(claim, Instantiation.expandSmallRanges(it));
+        var weakened =
+                Values.map(assumed, it -> new Premise(it.name(), weaken.apply(it.formula())));
+        var result = solver.refute(title, weakened, weaken.apply(goal), Effort.MATCHING);
+        return result.isProved()
+                ? result
+                : solver.refute(
+                        title, assumed, Instantiation.expandSmallRanges(goal), Effort.MATCHING);
     }
 
     /// Returns the condition that a step can go in a way that satisfies a condition.

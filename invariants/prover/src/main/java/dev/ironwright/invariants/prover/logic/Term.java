@@ -138,7 +138,7 @@ public final class Term {
     }
 
     /// Returns true for a part of an aggregate's body that produces tuples.
-    boolean yields() {
+    public boolean yields() {
         return yields;
     }
 

@@ -28,7 +28,7 @@ public final class ObligationSolver {
     public enum Effort {
         /// One short query, for guesses of which most are wrong.
         QUICK,
-        /// One query that only matches triggers, and thus compares sizes without a long search.
+        /// Queries that only match triggers, and thus compare sizes without a long search.
         MATCHING,
         /// The cheap tactics, without case splits.
         LOW,
@@ -148,7 +148,7 @@ public final class ObligationSolver {
         var tactics =
                 switch (effort) {
                     case QUICK -> List.of(Tactic.QUICK);
-                    case MATCHING -> List.of(Tactic.MARKED);
+                    case MATCHING -> List.of(Tactic.MARKED_INCLUSIONS, Tactic.MARKED);
                     case LOW -> Tactic.BRIEF;
                     case FULL -> cases.size() > 1 ? Tactic.CHEAP : List.of(Tactic.values());
                 };
