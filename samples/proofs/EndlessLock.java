@@ -50,7 +50,7 @@ public final class EndlessLock implements Protocol<EndlessLock.Bounds> {
         int hops() { return Math.floorMod(host.id().index() - latest.host.index(), bounds.hosts()); }
     }
 
-    /// Only the latest host can hold the lock. Until it does, its transfer is under way.
+    /// Only the latest host can hold the lock. Until it does, its transfer is in flight.
     @ProofOnly
     record LockIsAtLatest(At<Host> host, Latest latest, Packets<Transfer> sent) implements Invariant {
         public boolean holds() {

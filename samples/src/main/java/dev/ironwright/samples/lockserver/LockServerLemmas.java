@@ -77,7 +77,7 @@ interface LockServerLemmas {
         }
     }
 
-    /// For liveness: the request or the grant of a waiting client is under way.
+    /// For liveness: the request or the grant of a waiting client is in flight.
     record WaitingIsPending(At<Client> client, Packets<Request> requests, Packets<Grant> grants)
             implements Invariant {
         @Override

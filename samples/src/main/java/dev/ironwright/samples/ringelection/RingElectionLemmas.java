@@ -4,30 +4,27 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.samples.ringelection.RingElection.Bounds;
 import dev.ironwright.samples.ringelection.RingElection.Candidacy;
+import dev.ironwright.samples.ringelection.RingElection.GreatestIsElected;
+import dev.ironwright.samples.ringelection.RingElection.LeaderIsTheGreatest;
 import dev.ironwright.samples.ringelection.RingElection.Node;
+import dev.ironwright.samples.ringelection.RingElection.OneLeader;
 import dev.ironwright.samples.ringelection.RingElection.Status;
+import dev.ironwright.samples.ringelection.RingElectionLemmas.CandidacyIsGenuine;
+import dev.ironwright.samples.ringelection.RingElectionLemmas.GreatestIsInFlight;
+import dev.ironwright.samples.ringelection.RingElectionLemmas.NodeKeepsItsName;
+import dev.ironwright.samples.ringelection.RingElectionLemmas.PassedNodesAreLower;
 
 /// The lemmas for `prove`.
 @ProofOnly
 @Proof(
-        of = RingElection.LeaderIsTheGreatest.class,
-        uses = {
-            RingElectionLemmas.NodeKeepsItsName.class,
-            RingElectionLemmas.PassedNodesAreLower.class
-        })
+        of = LeaderIsTheGreatest.class,
+        uses = {NodeKeepsItsName.class, PassedNodesAreLower.class})
 @Proof(
-        of = RingElection.OneLeader.class,
-        followsFrom = {
-            RingElectionLemmas.NodeKeepsItsName.class,
-            RingElection.LeaderIsTheGreatest.class
-        })
+        of = OneLeader.class,
+        followsFrom = {NodeKeepsItsName.class, LeaderIsTheGreatest.class})
 @Proof(
-        of = RingElection.GreatestIsElected.class,
-        uses = {
-            RingElectionLemmas.NodeKeepsItsName.class,
-            RingElectionLemmas.CandidacyIsGenuine.class,
-            RingElectionLemmas.GreatestIsUnderWay.class
-        })
+        of = GreatestIsElected.class,
+        uses = {NodeKeepsItsName.class, CandidacyIsGenuine.class, GreatestIsInFlight.class})
 interface RingElectionLemmas {
 
     /// Returns true if `first` comes before `second` on the ring, starting from `origin`.
@@ -69,7 +66,7 @@ interface RingElectionLemmas {
 
     /// For liveness: once the greatest node stands, its name is in the network until it leads.
     @Proof(uses = {NodeKeepsItsName.class, CandidacyIsGenuine.class})
-    record GreatestIsUnderWay(At<Node> node, Hosts<Node> all, Packets<Candidacy> sent)
+    record GreatestIsInFlight(At<Node> node, Hosts<Node> all, Packets<Candidacy> sent)
             implements Invariant {
         @Override
         public boolean holds() {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 
 /// Tests the Proof tab of the Claims page.
@@ -107,17 +108,15 @@ class ProofWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
             openProofTab(
                     window, fair.replace("record WithinCapacity", claim + "record WithinCapacity"));
-            window.click("#keep-maximum-limit");
+            window.click("#prove-WithinCapacity");
             window.click("#prove-Fills");
             window.click("#prove-claims");
 
             var verdict = awaitVerdict(window);
             assertTrue(
-                    verdict.startsWith("Proved: 3 claims") && verdict.contains("bound as rank"),
+                    verdict.startsWith("Proved: 2 claims") && verdict.contains("bound as rank"),
                     verdict);
-            assertEquals(
-                    List.of(ClaimVerdict.PROVED, ClaimVerdict.PROVED, ClaimVerdict.PROVED),
-                    verdicts(window));
+            assertEquals(2, Collections.frequency(verdicts(window), ClaimVerdict.PROVED));
             window.screenshot("proof-liveness");
         }
     }

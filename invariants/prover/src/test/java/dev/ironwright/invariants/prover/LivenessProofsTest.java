@@ -62,7 +62,7 @@ class LivenessProofsTest {
                     public boolean holds() { return sender.state().count < 4 && inbox.size() < 5; }
                 }
                 @ProofOnly
-                record PingIsUnderWay(At<Sender> sender, At<Receiver> receiver, Packets<Ping> pings) implements Invariant {
+                record PingIsInFlight(At<Sender> sender, At<Receiver> receiver, Packets<Ping> pings) implements Invariant {
                     public boolean holds() { return sender.state().count == 0 || receiver.state().done || !pings.isEmpty(); }
                 }
                 record Done(At<Sender> sender, At<Receiver> receiver) implements LeadsTo {
@@ -341,9 +341,7 @@ class LivenessProofsTest {
                 argumentOf(source)
                         .caveats()
                         .getFirst()
-                        .startsWith(
-                                "Bound as rank: the argument needs the limit that the bound  key"
-                                        + " sets"));
+                        .startsWith("Bound as rank: progress relies on the bound `key`"));
     }
 
     @Test

@@ -64,7 +64,7 @@ final class Argument {
                         .filter(it ->
                                 it.kind() == Fact.Kind.BOUND && !it.text().equals(HOST_COUNTS))
                         .map(it ->
-                                "Bound as rank: the argument needs the limit that %s sets. It says nothing about a system that goes on without that limit."
+                                "Bound as rank: progress relies on %s, and is not proved without it."
                                         .formatted(it.text()));
         return new LivenessResult.Proved(
                 claim.type().name(),

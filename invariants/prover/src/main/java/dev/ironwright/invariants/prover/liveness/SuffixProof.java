@@ -34,6 +34,10 @@ import java.util.function.Function;
 /// Proves a liveness claim by contradiction. It assumes a fair behaviour that violates the claim, and
 /// collects facts about a [Suffix] of it until no reachable state has them all.
 final class SuffixProof {
+    private static final String MAY_BE_FALSE =
+            "The claim may be false at larger bounds; try liveness with --set NAME=VALUE. If it is"
+                    + " true, ";
+
     private final Queries queries;
     private final SymbolicFairness fairness;
     private final TransitionSystem system;
@@ -116,7 +120,7 @@ final class SuffixProof {
                         facts.add(
                                 new Fact(
                                         Fact.Kind.BOUND,
-                                        "the bound " + name,
+                                        "the bound `" + name + "`",
                                         values.allMatch(it -> Finiteness.exceeds(it.term())),
                                         _ -> Terms.TRUE)));
         return facts;
@@ -321,15 +325,17 @@ final class SuffixProof {
         if (suffix.steps().isEmpty()) {
             return new LivenessResult.Open(
                     "the system may stop short of the goal",
-                    "The claim may be false at large bounds. If it is true, a lemma is missing:"
-                            + " state why a fair step is enabled while the goal is pending.",
+                    MAY_BE_FALSE
+                            + "a lemma is missing: state why a fair step is enabled while the goal"
+                            + " is pending.",
                     stop,
                     true);
         }
         var advice =
                 new StringBuilder(
-                        "A rank may be missing: add a @Rank method that these steps lower, or a"
-                                + " lemma that limits what they raise.");
+                        MAY_BE_FALSE
+                                + "a rank may be missing: add a @Rank method that these steps"
+                                + " lower, or a lemma that limits what they raise.");
         for (var method : claim.rankMethods()) {
             if (suffix.ranks().values().stream()
                     .noneMatch(it -> it.text().contains("`" + method.getName() + "()`"))) {
