@@ -192,6 +192,17 @@ class JavaSubsetTest {
                         + " y)");
     }
 
+    /// Each is false for some bounds that no sample has, although the optional is always present.
+    @Test
+    void predicateIsNotMistakenForThePresenceOfItsFirstMatch() {
+        assertResults(
+                "not supported: a value that depends on the order",
+                """
+                xs.stream().allMatch(y -> xs.stream().filter(x -> x >= y).findFirst().orElse(0) != 555)
+                xs.stream().allMatch(y -> xs.stream().filter(x -> x >= y).findFirst().map(x -> x != 555).orElse(true))
+                """);
+    }
+
     @Test
     void constructsWhoseMeaningIsNotModelledAreUnsupported() {
         assertResults(

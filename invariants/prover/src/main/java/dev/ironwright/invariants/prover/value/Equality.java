@@ -73,7 +73,7 @@ public final class Equality {
 
     private static Term ofChoice(Choice choice, Value value) {
         return Terms.conditional(
-                choice.condition(), of(choice.ifTrue(), value), of(choice.ifFalse(), value));
+                choice.selector(), of(choice.ifTrue(), value), of(choice.ifFalse(), value));
     }
 
     private static Term ofScalars(Scalar first, Scalar second) {

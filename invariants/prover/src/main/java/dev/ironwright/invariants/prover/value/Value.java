@@ -45,7 +45,9 @@ public sealed interface Value
     record Lambda(Function<List<Value>, Value> body) implements Value {}
 
     /// One of two values of different structure.
-    record Choice(Term condition, Value ifTrue, Value ifFalse) implements Value {}
+    ///
+    /// @param selector must not be named `condition`, because its accessor would override [#condition]
+    record Choice(Term selector, Value ifTrue, Value ifFalse) implements Value {}
 
     /// An element of a collection. Which one it is, is unknown.
     record AnyOf(SymbolicCollection candidates) implements Value {}
