@@ -30,7 +30,7 @@ class SampleLivenessProofsTest {
             two-phase-commit,            EverybodySettles
             two-phase-commit:restarts,   Terminates
             peterson,                    NobodyStarves
-            ring-election,               GreatestIsElected
+            ring-election,               TheGreatestIsElected
                         kv-core:fair,                DelegationArrives
             lock-server,                   NoStarvation
             paxos-proof:stable-proposer, StableProposerDecides
@@ -120,7 +120,7 @@ class SampleLivenessProofsTest {
                     two-phase-commit ~ EverybodySettles ~ return to.*Decision.ABORT ~ if (self.prepared.isEmpty()) return stay(); $0
                     peterson ~ NobodyStarves ~ Enter.class ~ Leave.class
                     lock-server ~ NoStarvation ~ .fairDelivery.. ~ .roundRobin().stronglyFair(Serve.class)
-                    ring-election ~ GreatestIsElected ~ roundRobin.. ~ weaklyFair(Start.class)
+                    ring-election ~ TheGreatestIsElected ~ roundRobin.. ~ weaklyFair(Start.class)
                     proofs/TicketLock.java ~ NoStarvation ~ counters.serving . 1 ~ counters.serving + 2
                     proofs/Retransmission.java ~ EveryMessageIsAcknowledged ~ to.self..send.in.source.*; ~ stay();
                     paxos-proof:stable-proposer ~ StableProposerDecides ~ acceptors.. - 1 ~ acceptors()

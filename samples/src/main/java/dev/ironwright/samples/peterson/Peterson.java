@@ -171,4 +171,13 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
             return process.state().place() == Place.CRITICAL;
         }
     }
+
+    /// A lemma for `prove --liveness`. It is the turn of one of the two, so they cannot both wait.
+    @ProofOnly
+    record TurnIsValid(Memory memory) implements Invariant {
+        @Override
+        public boolean holds() {
+            return memory.turn() == 0 || memory.turn() == 1;
+        }
+    }
 }

@@ -167,7 +167,7 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
     /// The node with the greatest name becomes the leader. Unlike the chain, this claim does not read
     /// the order of a queue, so `prove` can prove it.
     @When("fair")
-    public record GreatestIsElected(At<Node> node, Hosts<Node> all) implements LeadsTo {
+    public record TheGreatestIsElected(At<Node> node, Hosts<Node> all) implements LeadsTo {
         @Override
         public boolean from() {
             return all.states().allMatch(other -> other.name() <= node.state().name());

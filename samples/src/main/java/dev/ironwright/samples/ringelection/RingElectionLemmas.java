@@ -4,11 +4,11 @@ import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.samples.ringelection.RingElection.Bounds;
 import dev.ironwright.samples.ringelection.RingElection.Candidacy;
-import dev.ironwright.samples.ringelection.RingElection.GreatestIsElected;
 import dev.ironwright.samples.ringelection.RingElection.LeaderIsTheGreatest;
 import dev.ironwright.samples.ringelection.RingElection.Node;
 import dev.ironwright.samples.ringelection.RingElection.OneLeader;
 import dev.ironwright.samples.ringelection.RingElection.Status;
+import dev.ironwright.samples.ringelection.RingElection.TheGreatestIsElected;
 import dev.ironwright.samples.ringelection.RingElectionLemmas.CandidacyIsGenuine;
 import dev.ironwright.samples.ringelection.RingElectionLemmas.GreatestIsInFlight;
 import dev.ironwright.samples.ringelection.RingElectionLemmas.NodeKeepsItsName;
@@ -23,7 +23,7 @@ import dev.ironwright.samples.ringelection.RingElectionLemmas.PassedNodesAreLowe
         of = OneLeader.class,
         followsFrom = {NodeKeepsItsName.class, LeaderIsTheGreatest.class})
 @Proof(
-        of = GreatestIsElected.class,
+        of = TheGreatestIsElected.class,
         uses = {NodeKeepsItsName.class, CandidacyIsGenuine.class, GreatestIsInFlight.class})
 interface RingElectionLemmas {
 
