@@ -11,6 +11,7 @@ import com.google.common.hash.Hashing;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.internal.bytecode.IdentityUses;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
+import dev.ironwright.protocols.internal.bytecode.StoredHashFields;
 import dev.ironwright.protocols.model.Model;
 
 import java.io.IOException;
@@ -118,7 +119,9 @@ final class CodeDigest {
     private static boolean hasInstanceFields(Class<?> protocolClass) {
         return Stream.<Class<?>>iterate(protocolClass, Objects::nonNull, Class::getSuperclass)
                 .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                .anyMatch(field -> !Modifier.isStatic(field.getModifiers()));
+                .anyMatch(field ->
+                        !Modifier.isStatic(field.getModifiers())
+                                && !StoredHashFields.includes(field));
     }
 
     private static ClassDigest digestClass(ClassLoader loader, String className) {

@@ -12,7 +12,6 @@ import dev.ironwright.explorer.steps.StepErrors;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Outcome;
-import dev.ironwright.protocols.Outcome.Move;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.PairAction;
 import dev.ironwright.protocols.Receive;
@@ -29,12 +28,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// Evaluates actions and caches the result for each distinct input, as a [LocalCell].
 ///
 /// Each evaluation is repeated later, in reverse order, to detect actions that are not pure
-/// functions of their inputs. The caller must hold the lock on the tables.
+/// functions of their inputs. Unless noted, the caller must hold the lock on the tables.
 final class ActionResultCache {
 
     private static final int VERIFY_BATCH_SIZE = 256;
@@ -45,8 +45,8 @@ final class ActionResultCache {
     /// The index in the model of each action's type.
     private final int[] actionTypeIndexes;
 
-    private final Map<LocalCell.Key, LocalCell> resultsByKey = new HashMap<>();
-    private final List<LocalCell> unverifiedResults = new ArrayList<>();
+    private final Map<LocalCell.Key, LocalCell> resultsByKey = new ConcurrentHashMap<>();
+    private List<LocalCell> unverifiedResults = new ArrayList<>();
     private final Map<String, Integer> skipReasonIds = new HashMap<>();
     private final List<String> skipReasons = new ArrayList<>();
     private @Nullable Consumer<LocalCell> reachedResultListener;
@@ -64,10 +64,19 @@ final class ActionResultCache {
                         .toArray();
     }
 
-    /// Returns the cell for an input that occurs in a reached state.
-    LocalCell getAndMarkReached(LocalCell.Key resultKey, Object state, Object actionInput) {
-        assert Thread.holdsLock(transitionTables);
-        var actionResult = getOrEvaluate(resultKey, state, actionInput);
+    /// Evaluates an action unless its cell exists. Needs no lock.
+    StepEvaluation evaluateIfAbsent(LocalCell.Key key, Object state, Object input) {
+        var evaluation = new StepEvaluation(transitionTables, key, state, input);
+        if (!resultsByKey.containsKey(key)) {
+            var _ = evaluation.evaluate();
+        }
+        return evaluation;
+    }
+
+    /// Returns the cell for an input that occurs in a reached state. The caller must verify the
+    /// results of [#takeFullBatch].
+    LocalCell getAndMarkReached(StepEvaluation evaluation) {
+        var actionResult = getOrAdd(evaluation);
         if (reachedResultListener != null) {
             reachedResultListener.accept(actionResult);
         }
@@ -84,44 +93,26 @@ final class ActionResultCache {
 
     /// Returns the cell for a key, evaluating the action on a cache miss.
     LocalCell getOrEvaluate(LocalCell.Key resultKey, Object state, Object unfilteredInput) {
+        var actionResult =
+                getOrAdd(new StepEvaluation(transitionTables, resultKey, state, unfilteredInput));
+        verifyDeterminism(takeFullBatch());
+        return actionResult;
+    }
+
+    private LocalCell getOrAdd(StepEvaluation evaluation) {
         assert Thread.holdsLock(transitionTables);
-        var cachedResult = resultsByKey.get(resultKey);
+        var cachedResult = resultsByKey.get(evaluation.key);
         if (cachedResult != null) {
             return cachedResult;
         }
-        var action = transitionTables.instance().actions().get(resultKey.action());
-        var actionInput = unfilteredInput;
-        if (action.type().hasSharedComponent()) {
-            action =
-                    new BoundAction(
-                            action.type(),
-                            action.type()
-                                    .withShared(
-                                            action.action(),
-                                            transitionTables.shared(resultKey.shared())));
-            actionInput = InboxActions.selectReadPackets(invoker, action.action(), unfilteredInput);
-        }
-        var unconstrainedOutcome =
-                invoker.invoke(action.action(), state, actionInput, hostContextOf(resultKey));
-        var outcome =
-                invoker.applyStepConstraints(
-                        action.action(),
-                        state,
-                        actionInput,
-                        hostContextOf(resultKey),
-                        unconstrainedOutcome);
-        var actionResult =
-                toActionResult(resultKey, action, state, actionInput, outcome)
-                        .answering(unconstrainedOutcome);
-        resultsByKey.put(resultKey, actionResult);
+        var actionResult = toActionResult(evaluation);
+        resultsByKey.put(evaluation.key, actionResult);
         resultCount = resultsByKey.size() + evictedCount;
         unverifiedResults.add(actionResult);
         if (transitionTables.journal().isRecording()) {
             transitionTables.journal().addActionResult(actionResult, hashOutcomes(actionResult));
         }
-        if (unverifiedResults.size() >= VERIFY_BATCH_SIZE) {
-            verifyDeterminism();
-        }
+
         return actionResult;
     }
 
@@ -192,106 +183,41 @@ final class ActionResultCache {
                 : -1;
     }
 
-    /// Interns a value that an action wrote in addition to its own host's state, and returns
-    /// its id. The value is the new state of the second host for a two-host action, and the
-    /// new shared variables otherwise.
-    private int internWrittenValue(LocalCell.Key resultKey, Object writtenValue) {
-        int partnerIndex = partnerHostIndex(resultKey);
-        if (partnerIndex < 0) {
-            return transitionTables.sharedValues().id(writtenValue);
-        }
-        var role = transitionTables.instance().role(partnerIndex);
-        if (!role.state().isInstance(writtenValue)) {
-            throw Mistake.malformed(
-                    transitionTables
-                            .instance()
-                            .actions()
-                            .get(resultKey.action())
-                            .action()
-                            .getClass(),
-                    "the state of %s must be a %s, but the action wrote %s"
-                            .formatted(
-                                    transitionTables.instance().hosts().get(partnerIndex),
-                                    role.state().getSimpleName(),
-                                    writtenValue),
-                    "Pass the other host's next state to `write`.");
-        }
-        return transitionTables.states(partnerIndex).id(writtenValue);
-    }
-
     private Local hostContextOf(LocalCell.Key resultKey) {
         return transitionTables.local(Math.max(0, resultKey.host()));
     }
 
-    private LocalCell toActionResult(
-            LocalCell.Key resultKey,
-            BoundAction action,
-            Object state,
-            Object actionInput,
-            Outcome<?> outcome) {
+    private LocalCell toActionResult(StepEvaluation evaluation) {
+        var result = evaluation.evaluate();
+        var stateBefore = Optional.of(evaluation.state);
+        var receivedPacket = result.input() instanceof Packet<?> packet ? packet : null;
+        var moves = new LocalMove[result.moves().size()];
         try {
-            return switch (outcome) {
-                case Outcome.Skip<?>(var skipReason) ->
-                        new LocalCell(
-                                resultKey,
-                                action,
-                                state,
-                                actionInput,
-                                outcome,
-                                List.of(),
-                                internSkipReason(skipReason),
-                                outcome);
-                case Outcome.OneOf<?>(var moves) when moves.isEmpty() ->
-                        new LocalCell(
-                                resultKey,
-                                action,
-                                state,
-                                actionInput,
-                                outcome,
-                                List.of(),
-                                internSkipReason(StepErrors.NO_OUTCOMES_REASON),
-                                outcome);
-                case Outcome.Stay<?> _ ->
-                        createEnabledResult(
-                                resultKey,
-                                action,
-                                state,
-                                actionInput,
-                                outcome,
-                                List.of(Outcome.to(state)));
-                case Outcome.Move<?> move ->
-                        createEnabledResult(
-                                resultKey, action, state, actionInput, outcome, List.of(move));
-                case Outcome.OneOf<?>(var moves) ->
-                        createEnabledResult(resultKey, action, state, actionInput, outcome, moves);
-            };
+            for (int i = 0; i < moves.length; i++) {
+                moves[i] =
+                        encodeMove(
+                                evaluation.key,
+                                result.action(),
+                                stateBefore,
+                                receivedPacket,
+                                result.moves().get(i));
+            }
         } catch (MistakeException e) {
-            throw new MistakeException(withStepSite(e.mistake(), resultKey, action, state), e);
+            throw evaluation.withStepSite(e, result.action());
         }
-    }
-
-    private LocalCell createEnabledResult(
-            LocalCell.Key resultKey,
-            BoundAction action,
-            Object state,
-            Object actionInput,
-            Outcome<?> outcome,
-            List<? extends Move<?>> moves) {
-        var stateBefore = Optional.of(state);
-        var receivedPacket = actionInput instanceof Packet<?> packet ? packet : null;
-        var encodedMoves = new ArrayList<LocalMove>();
-        for (var move : moves) {
-            encodedMoves.add(encodeMove(resultKey, action, stateBefore, receivedPacket, move));
-        }
+        var reason =
+                result.outcome() instanceof Outcome.Skip<?> skip
+                        ? skip.reason()
+                        : StepErrors.NO_OUTCOMES_REASON;
         return new LocalCell(
-                resultKey,
-                action,
-                state,
-                actionInput,
-                outcome,
-                List.copyOf(encodedMoves),
-                -1,
-                outcome);
+                evaluation.key,
+                result.action(),
+                evaluation.state,
+                result.input(),
+                result.outcome(),
+                List.of(moves),
+                moves.length == 0 ? internSkipReason(reason) : -1,
+                result.answer());
     }
 
     private LocalMove encodeMove(
@@ -299,36 +225,21 @@ final class ActionResultCache {
             BoundAction action,
             Optional<Object> stateBefore,
             @Nullable Packet<?> receivedPacket,
-            Move<?> move) {
+            StepEvaluation.PreparedMove prepared) {
         int actionTypeIndex = actionTypeIndexes[resultKey.action()];
         if (resultKey.host() < 0) {
-            StepErrors.checkSharedActionOutcome(action, move);
             var event =
                     new Event(
                             eventCount++,
                             actionTypeIndex,
                             new Step.Shared(action.action()),
                             stateBefore);
-            return new LocalMove(
-                    transitionTables.sharedValues().id(move.next()),
-                    -1,
-                    ImmutableIntArray.of(),
-                    event);
-        }
-        if (move.shared().isPresent()
-                && action.type().shared().isEmpty()
-                && !(action.action() instanceof PairAction<?, ?>)) {
-            throw Mistake.malformed(
-                    action.action().getClass(),
-                    "the action %s calls `write`, but has no access to the shared variables"
-                            .formatted(action.type().name()),
-                    "Implement HostSharedAction, whose step receives the shared variables, or give"
-                            + " a receiving action a component of their type.");
+            return new LocalMove(prepared.nextId().getAsInt(), -1, ImmutableIntArray.of(), event);
         }
         var messagesByDestination = new TreeMap<Integer, List<Message>>();
         var sentPackets = new ArrayList<Packet<?>>();
         var hostId = transitionTables.instance().hosts().get(resultKey.host());
-        for (var send : move.sent()) {
+        for (var send : prepared.move().sent()) {
             int receiverIndex = transitionTables.instance().indexOf(send.to());
             if (receiverIndex < 0) {
                 throw StepErrors.noSuchHostError(send, action, transitionTables.instance().hosts());
@@ -348,43 +259,38 @@ final class ActionResultCache {
                 new Step.Taken(
                         hostId, action.action(), Optional.ofNullable(receivedPacket), sentPackets);
         return new LocalMove(
-                transitionTables.states(resultKey.host()).id(move.next()),
-                move.shared()
-                        .map(writtenValue -> internWrittenValue(resultKey, writtenValue))
-                        .orElse(-1),
+                prepared.nextId().getAsInt(),
+                prepared.writtenId().getAsInt(),
                 encodedSends.build(),
                 new Event(eventCount++, actionTypeIndex, step, stateBefore));
     }
 
-    /// Returns a copy of a model error, with the action and the state added to its location.
-    private Mistake withStepSite(
-            Mistake error, LocalCell.Key resultKey, BoundAction action, Object state) {
-        var hostName =
-                resultKey.host() < 0
-                        ? "shared"
-                        : transitionTables.instance().hosts().get(resultKey.host()).toString();
-        var stepSite = invoker.site(action.action(), state, hostName);
-        var originalSite = error.site();
-        var combinedSite =
-                originalSite.member().isEmpty()
-                        ? stepSite
-                        : new Mistake.Site(
-                                originalSite.type(),
-                                originalSite.member(),
-                                originalSite.line(),
-                                stepSite.action(),
-                                stepSite.state());
-        return new Mistake(error.kind(), combinedSite, error.what(), error.usualCause());
+    /// Removes and returns the unverified cells if there are enough, and otherwise returns none.
+    List<LocalCell> takeFullBatch() {
+        return unverifiedResults.size() < VERIFY_BATCH_SIZE ? List.of() : takeUnverified();
     }
 
-    /// Evaluates all unverified cells a second time, newest first.
+    private List<LocalCell> takeUnverified() {
+        assert Thread.holdsLock(transitionTables);
+        var batch = unverifiedResults;
+        unverifiedResults = new ArrayList<>();
+        return batch;
+    }
+
+    /// Verifies all cells that no worker has taken yet.
+    void verifyDeterminism() {
+        verifyDeterminism(takeUnverified());
+    }
+
+    /// Evaluates cells a second time, newest first. Needs no lock.
     ///
     /// @throws MistakeException if a result differs or an action modified its input
-    void verifyDeterminism() {
-        assert Thread.holdsLock(transitionTables);
+    void verifyDeterminism(List<LocalCell> cells) {
+        if (cells.isEmpty()) {
+            return;
+        }
         var mutationCheck = new InputMutationCheck(transitionTables);
-        while (!unverifiedResults.isEmpty()) {
-            var actionResult = unverifiedResults.removeLast();
+        for (var actionResult : cells.reversed()) {
             if (!mutationCheck.areInputsUnchanged(actionResult)) {
                 throw StepErrors.modifiedInputError(errorSiteOf(actionResult));
             }

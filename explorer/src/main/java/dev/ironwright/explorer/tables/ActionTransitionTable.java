@@ -18,7 +18,10 @@ import dev.ironwright.protocols.model.Instance;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// Looks up the transitions of a model's actions by the ids of their inputs, building each
@@ -228,182 +231,158 @@ final class ActionTransitionTable {
         return channel.rows(clockTick);
     }
 
-    // Checks again under the lock, because building a row twice would consume event ids that
-    // the journal depends on.
-
-    Row buildLocalRow(int hostIndex, int hostStateId) {
-        synchronized (transitionTables) {
-            var cachedRow = rowStore.lookup(localRowsByHost[hostIndex], hostStateId, 0);
-            if (cachedRow != null) {
-                return cachedRow;
-            }
-            var rowBuilder = newRowBuilder(hostIndex, -1);
-            var actorState = transitionTables.states(hostIndex).value(hostStateId);
-            for (int actionIndex : localActionsByHost[hostIndex]) {
-                var resultKey = new LocalCell.Key(actionIndex, hostIndex, hostStateId, -1);
-                transitionAppender.addTransitions(
-                        rowBuilder,
-                        new TransitionSource(hostStateId, -1, -1, 0),
-                        actionResultCache.getAndMarkReached(resultKey, actorState, actorState));
-            }
-            var storedRow =
-                    rowStore.putIfAbsent(localRowsByHost[hostIndex], hostStateId, 0, rowBuilder);
-            return recordInJournal(EntryKind.OWN, hostIndex, hostStateId, 0, storedRow);
-        }
+    Row buildLocalRow(int host, int stateId) {
+        var source = new TransitionSource(stateId, -1, -1, 0);
+        var steps =
+                evaluate(
+                        localActionsByHost[host],
+                        host,
+                        source,
+                        -1,
+                        transitionTables.state(host, stateId));
+        return store(
+                localRowsByHost[host],
+                stateId,
+                0,
+                newRowBuilder(host, -1),
+                steps,
+                row -> recordInJournal(EntryKind.OWN, host, stateId, 0, row));
     }
 
-    Row buildHostPairRow(HostPair hostPair, int hostStateId, int partnerStateId) {
-        synchronized (transitionTables) {
-            var cachedRow = rowStore.lookup(hostPair.transitionRows(), hostStateId, partnerStateId);
-            if (cachedRow != null) {
-                return cachedRow;
-            }
-            var rowBuilder = newRowBuilder(hostPair.hostIndex(), -1, hostPair.partnerIndex());
-            var actorState = transitionTables.states(hostPair.hostIndex()).value(hostStateId);
-            var partnerInput =
-                    new At<>(
-                            instance.hosts().get(hostPair.partnerIndex()),
-                            transitionTables.states(hostPair.partnerIndex()).value(partnerStateId));
-            for (int actionIndex : hostPair.actionIndexes()) {
-                var resultKey =
-                        new LocalCell.Key(
-                                actionIndex,
-                                hostPair.hostIndex(),
-                                hostStateId,
-                                HostPair.packHostAndState(hostPair.partnerIndex(), partnerStateId));
-                transitionAppender.addTransitions(
-                        rowBuilder,
-                        new TransitionSource(hostStateId, -1, partnerStateId, 0),
-                        actionResultCache.getAndMarkReached(resultKey, actorState, partnerInput));
-            }
-            var storedRow =
-                    rowStore.putIfAbsent(
-                            hostPair.transitionRows(), hostStateId, partnerStateId, rowBuilder);
-            return recordInJournal(
-                    EntryKind.PAIR, hostPair.pairIndex(), hostStateId, partnerStateId, storedRow);
-        }
+    Row buildHostPairRow(HostPair pair, int stateId, int partnerStateId) {
+        int partner = pair.partnerIndex();
+        var input =
+                new At<>(
+                        transitionTables.hostId(partner),
+                        transitionTables.state(partner, partnerStateId));
+        var source = new TransitionSource(stateId, -1, partnerStateId, 0);
+        long inputId = HostPair.packHostAndState(partner, partnerStateId);
+        var steps = evaluate(pair.actionIndexes(), pair.hostIndex(), source, inputId, input);
+        return store(
+                pair.transitionRows(),
+                stateId,
+                partnerStateId,
+                newRowBuilder(pair.hostIndex(), -1, partner),
+                steps,
+                row ->
+                        recordInJournal(
+                                EntryKind.PAIR, pair.pairIndex(), stateId, partnerStateId, row));
     }
 
-    Row buildHostSharedRow(int hostIndex, int hostStateId, int sharedStateId) {
-        synchronized (transitionTables) {
-            var cachedRow =
-                    rowStore.lookup(sharedRowsByHost[hostIndex], hostStateId, sharedStateId);
-            if (cachedRow != null) {
-                return cachedRow;
-            }
-            var rowBuilder = newRowBuilder(hostIndex, -1);
-            var actorState = transitionTables.states(hostIndex).value(hostStateId);
-            var sharedValue = transitionTables.shared(sharedStateId);
-            for (int actionIndex : sharedActionsByHost[hostIndex]) {
-                var resultKey =
-                        new LocalCell.Key(actionIndex, hostIndex, hostStateId, sharedStateId);
-                transitionAppender.addTransitions(
-                        rowBuilder,
-                        new TransitionSource(hostStateId, -1, sharedStateId, 0),
-                        actionResultCache.getAndMarkReached(resultKey, actorState, sharedValue));
-            }
-            var storedRow =
-                    rowStore.putIfAbsent(
-                            sharedRowsByHost[hostIndex], hostStateId, sharedStateId, rowBuilder);
-            return recordInJournal(
-                    EntryKind.SHARING, hostIndex, hostStateId, sharedStateId, storedRow);
-        }
+    Row buildHostSharedRow(int host, int stateId, int sharedId) {
+        var source = new TransitionSource(stateId, -1, sharedId, 0);
+        var shared = transitionTables.shared(sharedId);
+        var steps = evaluate(sharedActionsByHost[host], host, source, sharedId, shared);
+        return store(
+                sharedRowsByHost[host],
+                stateId,
+                sharedId,
+                newRowBuilder(host, -1),
+                steps,
+                row -> recordInJournal(EntryKind.SHARING, host, stateId, sharedId, row));
     }
 
-    Row buildSharedOnlyRow(int sharedStateId) {
-        synchronized (transitionTables) {
-            var cachedRow = rowStore.lookup(sharedOnlyRows, sharedStateId, 0);
-            if (cachedRow != null) {
-                return cachedRow;
-            }
-            var rowBuilder = newRowBuilder(-1, -1);
-            var actorState = transitionTables.shared(sharedStateId);
-            for (int actionIndex : sharedOnlyActions) {
-                var resultKey = new LocalCell.Key(actionIndex, -1, sharedStateId, -1);
-                transitionAppender.addTransitions(
-                        rowBuilder,
-                        new TransitionSource(-1, -1, sharedStateId, 0),
-                        actionResultCache.getAndMarkReached(resultKey, actorState, actorState));
-            }
-            var storedRow = rowStore.putIfAbsent(sharedOnlyRows, sharedStateId, 0, rowBuilder);
-            return recordInJournal(EntryKind.ALONE, sharedStateId, 0, 0, storedRow);
-        }
+    Row buildSharedOnlyRow(int sharedId) {
+        var source = new TransitionSource(-1, -1, sharedId, 0);
+        var steps = evaluate(sharedOnlyActions, -1, source, -1, transitionTables.shared(sharedId));
+        return store(
+                sharedOnlyRows,
+                sharedId,
+                0,
+                newRowBuilder(-1, -1),
+                steps,
+                row -> recordInJournal(EntryKind.ALONE, sharedId, 0, 0, row));
     }
 
-    Row buildAllHostsRow(HostStatesInterner hostsReader, int sharedStateId, int hostStatesId) {
-        synchronized (transitionTables) {
-            var cachedRow =
-                    rowStore.lookup(hostsReader.transitionRows(), sharedStateId, hostStatesId);
-            if (cachedRow != null) {
-                return cachedRow;
-            }
-            var rowBuilder = newRowBuilder(-1, -1);
-            var resultKey =
-                    new LocalCell.Key(hostsReader.actionIndex(), -1, sharedStateId, hostStatesId);
-            var actionResult =
-                    actionResultCache.getAndMarkReached(
-                            resultKey,
-                            transitionTables.shared(sharedStateId),
-                            hostsReader.toHostsArgument(hostStatesId));
-            transitionAppender.addTransitions(
-                    rowBuilder, new TransitionSource(-1, -1, sharedStateId, 0), actionResult);
-            var storedRow =
-                    rowStore.putIfAbsent(
-                            hostsReader.transitionRows(), sharedStateId, hostStatesId, rowBuilder);
-            return recordInJournal(
-                    EntryKind.HOSTS,
-                    hostsReader.actionIndex(),
-                    sharedStateId,
-                    hostStatesId,
-                    storedRow);
-        }
+    Row buildAllHostsRow(HostStatesInterner reader, int sharedId, int statesId) {
+        int action = reader.actionIndex();
+        var source = new TransitionSource(-1, -1, sharedId, 0);
+        var steps =
+                evaluate(
+                        new int[] {action}, -1, source, statesId, reader.toHostsArgument(statesId));
+        return store(
+                reader.transitionRows(),
+                sharedId,
+                statesId,
+                newRowBuilder(-1, -1),
+                steps,
+                row -> recordInJournal(EntryKind.HOSTS, action, sharedId, statesId, row));
     }
 
-    Row buildInboxRow(HostInboxAction inboxAction, int receiverKey, int inboxId) {
-        synchronized (transitionTables) {
-            var cachedRow = rowStore.lookup(inboxAction.transitionRows(), receiverKey, inboxId);
-            if (cachedRow != null) {
-                return cachedRow;
-            }
-            var rowBuilder = newRowBuilder(inboxAction.hostIndex(), -1).markReadsInbox();
-            deliveryTransitions.addInboxTransitions(rowBuilder, inboxAction, receiverKey, inboxId);
-            var storedRow =
-                    rowStore.putIfAbsent(
-                            inboxAction.transitionRows(), receiverKey, inboxId, rowBuilder);
-            return recordInJournal(
-                    EntryKind.INBOX, inboxAction.readerIndex(), receiverKey, inboxId, storedRow);
-        }
+    Row buildInboxRow(HostInboxAction action, int receiverKey, int inboxId) {
+        return store(
+                action.transitionRows(),
+                receiverKey,
+                inboxId,
+                newRowBuilder(action.hostIndex(), -1).markReadsInbox(),
+                deliveryTransitions.evaluateInbox(action, receiverKey, inboxId),
+                row ->
+                        recordInJournal(
+                                EntryKind.INBOX, action.readerIndex(), receiverKey, inboxId, row));
     }
 
-    Row buildChannelRow(Channel channel, int receiverKey, int channelContentId) {
-        synchronized (transitionTables) {
-            var cachedRow = rowStore.lookup(channelRows(channel), receiverKey, channelContentId);
-            if (cachedRow != null) {
-                return cachedRow;
-            }
-            var rowBuilder = newRowBuilder(channel.to(), channel.slot());
-            deliveryTransitions.addTransitions(rowBuilder, channel, receiverKey, channelContentId);
-            var storedRow =
-                    rowStore.putIfAbsent(
-                            channelRows(channel), receiverKey, channelContentId, rowBuilder);
-            return recordInJournal(
-                    EntryKind.CHANNEL, channel.slot(), receiverKey, channelContentId, storedRow);
-        }
+    Row buildChannelRow(Channel channel, int receiverKey, int contentId) {
+        return store(
+                channelRows(channel),
+                receiverKey,
+                contentId,
+                newRowBuilder(channel.to(), channel.slot()),
+                deliveryTransitions.evaluateContent(channel, receiverKey, contentId),
+                row ->
+                        recordInJournal(
+                                EntryKind.CHANNEL, channel.slot(), receiverKey, contentId, row));
     }
 
     Row buildPacketRow(Channel channel, int receiverKey, int messageId) {
+        return store(
+                packetRows(channel),
+                receiverKey,
+                messageId,
+                newRowBuilder(channel.to(), channel.slot()),
+                deliveryTransitions.evaluatePacket(channel, receiverKey, messageId),
+                row ->
+                        recordInJournal(
+                                EntryKind.PACKET, channel.slot(), receiverKey, messageId, row));
+    }
+
+    /// Evaluates actions without the lock, and returns a function that adds their transitions.
+    ///
+    /// @param host the index of the acting host, or -1
+    private Consumer<Row.Builder> evaluate(
+            int[] actions, int host, TransitionSource source, long inputId, Object input) {
+        int stateId = host < 0 ? source.sharedStateId() : source.hostStateId();
+        var state =
+                transitionTables.value(host < 0 ? transitionTables.sharedSlot() : host, stateId);
+        var evaluations = new ArrayList<StepEvaluation>(actions.length);
+        for (int action : actions) {
+            var key = new LocalCell.Key(action, host, stateId, inputId);
+            evaluations.add(actionResultCache.evaluateIfAbsent(key, state, input));
+        }
+        return row -> transitionAppender.addTransitions(row, source, evaluations);
+    }
+
+    /// Assigns ids to evaluated steps and stores their row, unless another worker was faster.
+    /// Building a row twice would consume event ids that the journal depends on.
+    private Row store(
+            RowMap rows,
+            int firstKey,
+            int secondKey,
+            Row.Builder builder,
+            Consumer<Row.Builder> steps,
+            UnaryOperator<Row> journal) {
+        Row row;
+        List<LocalCell> unverifiedCells;
         synchronized (transitionTables) {
-            var cachedRow = rowStore.lookup(packetRows(channel), receiverKey, messageId);
+            var cachedRow = rowStore.lookup(rows, firstKey, secondKey);
             if (cachedRow != null) {
                 return cachedRow;
             }
-            var rowBuilder = newRowBuilder(channel.to(), channel.slot());
-            deliveryTransitions.addPacketDelivery(rowBuilder, channel, receiverKey, messageId);
-            var storedRow =
-                    rowStore.putIfAbsent(packetRows(channel), receiverKey, messageId, rowBuilder);
-            return recordInJournal(
-                    EntryKind.PACKET, channel.slot(), receiverKey, messageId, storedRow);
+            steps.accept(builder);
+            row = journal.apply(rowStore.putIfAbsent(rows, firstKey, secondKey, builder));
+            unverifiedCells = actionResultCache.takeFullBatch();
         }
+        actionResultCache.verifyDeterminism(unverifiedCells);
+        return row;
     }
 
     private Row.Builder newRowBuilder(int hostIndex, int channelSlot) {

@@ -12,11 +12,17 @@ import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Instance.BoundAction;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// Builds the transitions for the packets in a channel: their deliveries and, on a lossy
 /// network, their losses. Also builds those of the actions that read an inbox.
+///
+/// The methods evaluate actions without the lock on the tables, and return a function that adds the
+/// transitions to a row under that lock.
 final class DeliveryTransitions {
 
     private final Tables transitionTables;
@@ -46,31 +52,29 @@ final class DeliveryTransitions {
         return receiveActionsByHost[hostIndex].length > 0;
     }
 
-    /// Adds the transitions for a channel content and a receiver state.
-    void addTransitions(
-            Row.Builder rowBuilder, Channel channel, int receiverKey, int channelContentId) {
-        assert Thread.holdsLock(transitionTables);
-        var network = instance.setup().network();
-        var messageIds = channel.content(channelContentId);
-        int deliverableCount = network.ordered() ? 1 : messageIds.length();
-        for (int packetIndex = 0; packetIndex < deliverableCount; packetIndex++) {
-            if (packetIndex == 0
-                    || messageIds.get(packetIndex) != messageIds.get(packetIndex - 1)) {
-                addDeliveryAt(rowBuilder, channel, receiverKey, channelContentId, packetIndex);
+    /// Evaluates the deliveries from a channel content.
+    Consumer<Row.Builder> evaluateContent(Channel channel, int receiverKey, int contentId) {
+        var messageIds = channel.content(contentId);
+        int deliverableCount = instance.setup().network().ordered() ? 1 : messageIds.length();
+        var evaluationsByIndex = new LinkedHashMap<Integer, List<StepEvaluation>>();
+        for (int i = 0; i < deliverableCount; i++) {
+            if (i == 0 || messageIds.get(i) != messageIds.get(i - 1)) {
+                evaluationsByIndex.put(
+                        i, evaluateReceivers(channel, receiverKey, messageIds.get(i)));
             }
         }
-        if (includesPacketLosses()) {
-            addDropTransitions(rowBuilder, channel, channelContentId);
-        }
+        return row -> {
+            evaluationsByIndex.forEach((i, evaluations) ->
+                    transitionAppender.addTransitions(
+                            row, deliveryAt(channel, receiverKey, contentId, i), evaluations));
+            if (includesPacketLosses()) {
+                addDropTransitions(row, channel, contentId);
+            }
+        };
     }
 
-    private void addDeliveryAt(
-            Row.Builder rowBuilder,
-            Channel channel,
-            int receiverKey,
-            int channelContentId,
-            int packetIndex) {
-        int messageId = channel.content(channelContentId).get(packetIndex);
+    private TransitionSource deliveryAt(
+            Channel channel, int receiverKey, int channelContentId, int packetIndex) {
         boolean isPacketConsumed = instance.setup().network().consumes();
         int remainingContentId =
                 isPacketConsumed ? channel.without(channelContentId, packetIndex) : -1;
@@ -78,27 +82,23 @@ final class DeliveryTransitions {
                 isPacketConsumed
                         ? channel.word(remainingContentId) - channel.word(channelContentId)
                         : 0;
-        addReceiveTransitions(
-                rowBuilder,
-                channel,
-                messageId,
-                sourceOf(channel.to(), receiverKey, remainingContentId, fingerprintDelta));
+        return sourceOf(channel.to(), receiverKey, remainingContentId, fingerprintDelta);
     }
 
-    /// Adds the transitions that receive one packet, whatever else the channel contains.
-    void addPacketDelivery(
-            Row.Builder rowBuilder, Channel channel, int receiverKey, int messageId) {
-        assert Thread.holdsLock(transitionTables);
-        if (instance.setup().network().consumes()) {
-            rowBuilder.consumingMessage(messageId);
-        }
-        addReceiveTransitions(
-                rowBuilder, channel, messageId, sourceOf(channel.to(), receiverKey, -1, 0));
+    /// Evaluates the delivery of one packet, whatever else the channel contains.
+    Consumer<Row.Builder> evaluatePacket(Channel channel, int receiverKey, int messageId) {
+        var evaluations = evaluateReceivers(channel, receiverKey, messageId);
+        return row -> {
+            if (instance.setup().network().consumes()) {
+                row.consumingMessage(messageId);
+            }
+            transitionAppender.addTransitions(
+                    row, sourceOf(channel.to(), receiverKey, -1, 0), evaluations);
+        };
     }
 
-    /// Adds the transitions of an action that reads an inbox.
-    void addInboxTransitions(
-            Row.Builder rowBuilder, HostInboxAction inboxAction, int receiverKey, int inboxId) {
+    /// Evaluates an action that reads an inbox.
+    Consumer<Row.Builder> evaluateInbox(HostInboxAction inboxAction, int receiverKey, int inboxId) {
         int hostIndex = inboxAction.hostIndex();
         var transitionSource = sourceOf(hostIndex, receiverKey, -1, 0);
         // The cell is evicted with its row, so it has the row's key even if it reads less.
@@ -109,13 +109,12 @@ final class DeliveryTransitions {
                         transitionSource.hostStateId(),
                         inboxId,
                         transitionSource.sharedStateId());
-        transitionAppender.addTransitions(
-                rowBuilder,
-                transitionSource,
-                actionResultCache.getAndMarkReached(
+        var evaluation =
+                actionResultCache.evaluateIfAbsent(
                         resultKey,
                         transitionTables.state(hostIndex, resultKey.state()),
-                        inboxAction.reader().inboxWithId(inboxId)));
+                        inboxAction.reader().inboxWithId(inboxId));
+        return row -> transitionAppender.addTransitions(row, transitionSource, List.of(evaluation));
     }
 
     private TransitionSource sourceOf(
@@ -127,12 +126,11 @@ final class DeliveryTransitions {
                 fingerprintDelta);
     }
 
-    private void addReceiveTransitions(
-            Row.Builder rowBuilder,
-            Channel channel,
-            int messageId,
-            TransitionSource transitionSource) {
+    private List<StepEvaluation> evaluateReceivers(
+            Channel channel, int receiverKey, int messageId) {
         int hostIndex = channel.to();
+        var transitionSource = sourceOf(hostIndex, receiverKey, -1, 0);
+        var evaluations = new ArrayList<StepEvaluation>();
         var packet = channel.packet(messageId);
         var receiverState =
                 transitionTables.states(hostIndex).value(transitionSource.hostStateId());
@@ -148,12 +146,11 @@ final class DeliveryTransitions {
                                 instance.actions().get(actionIndex).type().hasSharedComponent()
                                         ? transitionSource.sharedStateId()
                                         : -1);
-                transitionAppender.addTransitions(
-                        rowBuilder,
-                        transitionSource,
-                        actionResultCache.getAndMarkReached(resultKey, receiverState, packet));
+                evaluations.add(
+                        actionResultCache.evaluateIfAbsent(resultKey, receiverState, packet));
             }
         }
+        return evaluations;
     }
 
     /// Returns the indexes of a host's receive actions.

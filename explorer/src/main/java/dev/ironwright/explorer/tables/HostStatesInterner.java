@@ -2,6 +2,7 @@ package dev.ironwright.explorer.tables;
 
 import com.google.common.primitives.ImmutableIntArray;
 
+import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.rows.RowMap;
 import dev.ironwright.protocols.At;
@@ -21,13 +22,13 @@ final class HostStatesInterner {
     private final int actionIndex;
     private final int[] hostIndexes;
     private final PairMap extendedIds = new PairMap();
-    private final List<ImmutableIntArray> stateIdSequences =
-            new ArrayList<>(List.of(ImmutableIntArray.of()));
+    private final AppendOnlyArray<ImmutableIntArray> stateIdSequences = new AppendOnlyArray<>();
     private final RowMap transitionRows = new RowMap();
 
     private HostStatesInterner(Tables transitionTables, int actionIndex) {
         this.transitionTables = transitionTables;
         this.actionIndex = actionIndex;
+        stateIdSequences.add(ImmutableIntArray.of());
         var instance = transitionTables.instance();
         var stateClass = instance.actions().get(actionIndex).type().other().orElseThrow();
         hostIndexes =
@@ -100,18 +101,13 @@ final class HostStatesInterner {
         }
     }
 
-    /// Extracts one host's state id from a combined id. The caller must hold the lock on the
-    /// tables.
-    ///
-    /// @param hostPosition the host's index in [#hostIndexes]
+    /// Extracts one host's state id from a combined id.
     int hostStateId(int combinedId, int hostPosition) {
-        assert Thread.holdsLock(transitionTables);
         return stateIdSequences.get(combinedId).get(hostPosition);
     }
 
-    /// Returns the argument to pass to the action. The caller must hold the lock on the tables.
+    /// Returns the argument to pass to the action.
     Hosts<?> toHostsArgument(int combinedId) {
-        assert Thread.holdsLock(transitionTables);
         var hostStates = new ArrayList<At<Object>>();
         for (int hostPosition = 0; hostPosition < hostIndexes.length; hostPosition++) {
             var hostId = transitionTables.instance().hosts().get(hostIndexes[hostPosition]);

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /// Detects actions that mutate their input states, messages or shared variables, by hashing
-/// those values again. The caller must hold the lock on the tables.
+/// those values again. Needs no lock.
 final class InputMutationCheck {
 
     private final Tables transitionTables;
@@ -29,7 +29,7 @@ final class InputMutationCheck {
 
     /// Returns true if all inputs of a cell still have their original hashes.
     boolean areInputsUnchanged(LocalCell actionResult) {
-        assert Thread.holdsLock(transitionTables);
+
         var resultKey = actionResult.key();
         int inputId = (int) resultKey.read();
         if (resultKey.shared() >= 0

@@ -49,7 +49,8 @@ import java.util.stream.Stream;
 /// variables (0 if absent), one for the environment if there are faults or clocks, and one per
 /// channel in order of first use. An empty or unused channel has id 0.
 ///
-/// Cache hits take no lock. Missing entries are computed while synchronized on this object.
+/// Cache hits take no lock. On a miss, the model is called first, and then the result is
+/// numbered and stored while synchronized on this object.
 public final class Tables implements SlotValues {
 
     private final Instance instance;

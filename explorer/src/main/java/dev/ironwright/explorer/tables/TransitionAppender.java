@@ -5,6 +5,8 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.ironwright.explorer.rows.LocalCell;
 import dev.ironwright.explorer.rows.Row;
 
+import java.util.List;
+
 /// Converts cached action outcomes into the transitions of a [Row], computing the ids written
 /// and the fingerprint delta of each.
 record TransitionAppender(Tables transitionTables, ActionResultCache actionResultCache) {
@@ -18,7 +20,15 @@ record TransitionAppender(Tables transitionTables, ActionResultCache actionResul
     record TransitionSource(
             int hostStateId, int remainingContentId, int sharedStateId, long fingerprintDelta) {}
 
+    /// Adds the transitions of evaluations in a reached state, and caches their results.
     void addTransitions(
+            Row.Builder rowBuilder, TransitionSource source, List<StepEvaluation> evaluations) {
+        for (var evaluation : evaluations) {
+            addTransitions(rowBuilder, source, actionResultCache.getAndMarkReached(evaluation));
+        }
+    }
+
+    private void addTransitions(
             Row.Builder rowBuilder, TransitionSource transitionSource, LocalCell actionResult) {
         assert Thread.holdsLock(transitionTables);
         rowBuilder.addActionResult(actionResult);

@@ -40,7 +40,7 @@ class SlotInterningPolicyTest {
     void slotWithoutNewValuesReturnsToTheTablesOnlyAfterEnoughStatesToPayForThem() {
         var instance = Model.of(Counter.class).within(Map.of(), Optional.empty());
         var tables = new Tables(instance, Optimizations.ON);
-        var policy = new SlotInterningPolicy(tables, true, false, slot -> slot);
+        var policy = new SlotInterningPolicy(tables, true, slot -> slot);
         int slot = tables.sharedSlot();
         for (int n = 0; n < 2_000; n++) {
             var _ = UninternedSlotValues.intern(tables, slot, new Count(n));

@@ -97,6 +97,10 @@ class FastValueHasherTest {
             var before = new Node(value(random, 3), value(random, 3));
             var after = new Node(before.left, value(random, 3));
             assertEquals(StableHash.of(before), hash.of(before), before::toString);
+            var reflective = new RecordHasher(Node.class);
+            assertEquals(
+                    StableHash.of(before),
+                    reflective.hashComponents(before, hash, null, reflective.classHash));
             assertEquals(
                     StableHash.of(before),
                     hash.hashAndCacheComponents(before, components),
@@ -173,5 +177,10 @@ class FastValueHasherTest {
     @Test
     void naturallySortedSetHashesLikeUnorderedSet() {
         assertEquals(hash.of(Set.of(1, 2)), hash.of(ImmutableSortedSet.of(2, 1)));
+    }
+
+    @Test
+    void recordGetsAGeneratedHasher() {
+        assertEquals(RecordHasher.class, RecordHasher.of(Leaf.class).getClass().getSuperclass());
     }
 }

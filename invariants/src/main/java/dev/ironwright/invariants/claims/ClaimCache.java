@@ -9,6 +9,9 @@ public enum ClaimCache {
     /// `PassingValuePairCache`: one bit for each pair of values for which a group holds.
     PASSING_PAIRS,
 
+    /// `PassingInputsCache`: the inputs with which all groups that read one part hold.
+    PASSING_INPUTS,
+
     /// `HostClaimGroups`: the groups that each transition of a host affects.
     HOST_GROUPS,
 
@@ -20,6 +23,9 @@ public enum ClaimCache {
 
     /// `PacketQueryCache`: results that depend only on a claim's searches among the packets.
     PACKET_SEARCHES,
+
+    /// `DirectClaimCache`: unchanged or recent inputs with which a claim over a direct slot holds.
+    DIRECT_INPUTS,
 
     /// `StepClaimCache`: the transitions that satisfy all step invariants and refinements.
     STEPS,

@@ -1,12 +1,14 @@
 package dev.ironwright.invariants.claims;
 
+import com.google.common.primitives.Ints;
+
+import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.explorer.ids.IdSequenceCache;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.At;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -16,11 +18,12 @@ public record ObservedRoleHosts(
         Tables transitionTables,
         List<Integer> hostIndices,
         PairMap idsByPrefixAndState,
-        List<int[]> stateIdsByValueId)
+        AppendOnlyArray<int[]> stateIdsByValueId)
         implements ObservedPart {
 
     ObservedRoleHosts(Tables transitionTables, List<Integer> hostIndices) {
-        this(transitionTables, hostIndices, new PairMap(), new ArrayList<>(List.of(new int[0])));
+        this(transitionTables, hostIndices, new PairMap(), new AppendOnlyArray<>());
+        stateIdsByValueId.add(new int[0]);
     }
 
     @Override
@@ -44,9 +47,7 @@ public record ObservedRoleHosts(
                 return cachedId;
             }
             var prefixStateIds = stateIdsByValueId.get(prefixId);
-            stateIdsByValueId.add(
-                    IntStream.concat(IntStream.of(prefixStateIds), IntStream.of(stateId))
-                            .toArray());
+            stateIdsByValueId.add(Ints.concat(prefixStateIds, new int[] {stateId}));
             idsByPrefixAndState.put(prefixId, stateId, stateIdsByValueId.size() - 1);
             return stateIdsByValueId.size() - 1;
         }
@@ -59,7 +60,7 @@ public record ObservedRoleHosts(
 
     @Override
     public List<?> elementValues(int valueId) {
-        var stateIds = hostStateIds(valueId);
+        var stateIds = stateIdsByValueId.get(valueId);
         return IntStream.range(0, stateIds.length)
                 .mapToObj(i ->
                         ObservedPart.HostState.hostWithState(
@@ -84,12 +85,6 @@ public record ObservedRoleHosts(
     public void appendToKey(int[] stateVector, IdSequenceCache.IdSequenceKey keyBuilder) {
         for (int hostIndex : hostIndices) {
             keyBuilder.add(stateVector[hostIndex]);
-        }
-    }
-
-    private int[] hostStateIds(int valueId) {
-        synchronized (transitionTables) {
-            return stateIdsByValueId.get(valueId);
         }
     }
 

@@ -1,22 +1,25 @@
 package dev.ironwright.invariants.claims;
 
+import dev.ironwright.explorer.ids.AppendOnlyArray;
 import dev.ironwright.explorer.ids.PairMap;
 import dev.ironwright.explorer.tables.SlotValues;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.Change;
 import dev.ironwright.protocols.HostId;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /// The values of a host's state, the shared variables or the ghost variables before and after
 /// a step, as observed by a step invariant.
 public record ObservedSlotChange(
-        Tables transitionTables, int slot, PairMap idsByValuePair, List<int[]> valuePairsById)
+        Tables transitionTables,
+        int slot,
+        PairMap idsByValuePair,
+        AppendOnlyArray<int[]> valuePairsById)
         implements ObservedPart {
 
     ObservedSlotChange(Tables transitionTables, int slot) {
-        this(transitionTables, slot, new PairMap(), new ArrayList<>());
+        this(transitionTables, slot, new PairMap(), new AppendOnlyArray<>());
     }
 
     @Override
@@ -41,7 +44,7 @@ public record ObservedSlotChange(
 
     @Override
     public Object elementValue(int pairId) {
-        var valueIdPair = valueIdPair(pairId);
+        var valueIdPair = valuePairsById.get(pairId);
         return new Change<>(
                 ownerHostId(),
                 transitionTables.value(slot, valueIdPair[0]),
@@ -54,12 +57,6 @@ public record ObservedSlotChange(
                 ownerHostId(),
                 decoder.value(slot, stateBefore[slot]),
                 decoder.value(slot, stateVector[slot]));
-    }
-
-    private int[] valueIdPair(int pairId) {
-        synchronized (transitionTables) {
-            return valuePairsById.get(pairId);
-        }
     }
 
     private HostId ownerHostId() {

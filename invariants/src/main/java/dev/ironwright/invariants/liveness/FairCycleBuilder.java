@@ -164,7 +164,8 @@ final class FairCycleBuilder {
         int successorCount = successorBuffer.loadSuccessors(stateIndex);
         for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
             for (int conditionId :
-                    fairnessConditions.conditionIdsOf(successorBuffer.event(successorIndex))) {
+                    fairnessConditions.conditionIdsOf(
+                            successorBuffer.fairnessEvent(successorIndex))) {
                 enabledConditions.set(conditionId);
             }
         }

@@ -110,7 +110,8 @@ final class FairSccFinder {
                         targetIndex >= 0
                                 && fairComponentByState[targetIndex] == lastFairComponentId;
                 for (int conditionId :
-                        fairnessConditions.conditionIdsOf(successorBuffer.event(successorIndex))) {
+                        fairnessConditions.conditionIdsOf(
+                                successorBuffer.fairnessEvent(successorIndex))) {
                     fairnessCounts.countEnabled(conditionId, staysInComponent);
                 }
             }
@@ -137,7 +138,8 @@ final class FairSccFinder {
         int successorCount = successorBuffer.loadSuccessors(stateIndex);
         for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
             for (int conditionId :
-                    fairnessConditions.conditionIdsOf(successorBuffer.event(successorIndex))) {
+                    fairnessConditions.conditionIdsOf(
+                            successorBuffer.fairnessEvent(successorIndex))) {
                 if (conditionIds.get(conditionId)) {
                     return true;
                 }

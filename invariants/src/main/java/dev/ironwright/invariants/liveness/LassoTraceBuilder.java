@@ -166,7 +166,8 @@ final class LassoTraceBuilder {
         int successorCount = successorBuffer.loadSuccessors(stateIndex);
         for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
             for (int satisfiedConditionId :
-                    fairnessConditions.conditionIdsOf(successorBuffer.event(successorIndex))) {
+                    fairnessConditions.conditionIdsOf(
+                            successorBuffer.fairnessEvent(successorIndex))) {
                 if (satisfiedConditionId == conditionId) {
                     return true;
                 }

@@ -157,7 +157,9 @@ final class LivenessClaimDecider {
             int knownConditionCount = fairnessConditions.size();
             int successorCount = successorBuffer.loadSuccessors(stateIndex);
             for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
-                var _ = fairnessConditions.conditionIdsOf(successorBuffer.event(successorIndex));
+                var _ =
+                        fairnessConditions.conditionIdsOf(
+                                successorBuffer.fairnessEvent(successorIndex));
             }
             if (fairnessConditions.size() > knownConditionCount) {
                 ineffectiveIndices.removeIf(fairnessConditions::hasConditionFor);

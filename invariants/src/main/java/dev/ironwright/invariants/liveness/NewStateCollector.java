@@ -1,9 +1,8 @@
 package dev.ironwright.invariants.liveness;
 
-import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.direct.StateTransitions;
 import dev.ironwright.explorer.search.Monitor;
 import dev.ironwright.explorer.tables.Arrival;
-import dev.ironwright.explorer.tables.Tables;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,31 +30,27 @@ final class NewStateCollector {
     }
 
     /// Expands the states with indices from `fromIndex` (inclusive) to `toIndex` (exclusive).
-    NewStateCollector expandRange(int fromIndex, int toIndex) {
+    NewStateCollector expandRange(int fromIndex, int toIndex, StateTransitions transitions) {
         var transitionTables = stateGraph.transitionTables();
-        var transitionRows = new Row[transitionTables.rowsAtMost()];
+
         var state = new int[transitionTables.width()];
         var successor = new Arrival(transitionTables.width());
         for (int sourceIndex = fromIndex; sourceIndex < toIndex; sourceIndex++) {
             stateGraph.loadState(sourceIndex, state);
-            int rowCount = transitionTables.rowsOf(state, transitionRows);
-            for (int rowIndex = 0; rowIndex < rowCount; rowIndex++) {
-                addSuccessors(sourceIndex, state, transitionRows[rowIndex], successor);
-            }
+            addSuccessors(sourceIndex, transitions.load(state), transitions, successor);
         }
         return this;
     }
 
-    private void addSuccessors(int sourceIndex, int[] state, Row transitionRow, Arrival successor) {
-        Tables transitionTables = stateGraph.transitionTables();
-        for (int transitionIndex = 0; transitionIndex < transitionRow.size(); transitionIndex++) {
-            long fingerprint =
-                    stateGraph.fingerprint(sourceIndex)
-                            + transitionTables.change(state, transitionRow, transitionIndex);
+    private void addSuccessors(
+            int sourceIndex, int count, StateTransitions transitions, Arrival successor) {
+        long sourceFingerprint = stateGraph.fingerprint(sourceIndex);
+        for (int transitionIndex = 0; transitionIndex < count; transitionIndex++) {
+            long fingerprint = sourceFingerprint + transitions.fingerprintDelta(transitionIndex);
             if (stateGraph.indexOfFingerprint(fingerprint) == FingerprintIndexTable.ABSENT_INDEX
                     && seenFingerprints.indexOf(fingerprint)
                             == FingerprintIndexTable.ABSENT_INDEX) {
-                transitionTables.apply(state, transitionRow, transitionIndex, successor);
+                transitions.apply(transitionIndex, successor);
                 if (constraintMonitor.admits(successor)) {
                     seenFingerprints.add(fingerprint);
                     var stateCopy = Arrays.copyOf(successor.state(), successor.state().length);

@@ -84,6 +84,7 @@ final class SearchRecorder implements StateObserver {
             return Optional.empty();
         }
         graph.addInitialStates();
+        graph.finish();
         return graph.size() == report.census().distinct() ? Optional.of(graph) : Optional.empty();
     }
 }

@@ -7,14 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.analysis.ReachedActionResults;
+import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.ids.FastValueHasher;
+import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.Failures;
+import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.reduction.TotalityReport;
+import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.HostSharedAction;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Local;
@@ -170,6 +178,54 @@ class DirectEvaluationTest {
         assertEquals(PLAN, report.plan());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "if (p.order.isEmpty()) return Outcome.oneOf(List.of(Outcome.to(new Point(81, 80,"
+                    + " ImmutableSet.of(1, 2))), Outcome.to(new Point(81, 80, ImmutableSet.of(2,"
+                    + " 1)))));"
+            })
+    void lassoIsTheSameWithAndWithoutStepCache(String statement) {
+        var instance =
+                grid(
+                        statement,
+                        """
+                        record Stays(Point p) implements EventuallyAlways {
+                          public boolean holds() {
+                            return p.order.isEmpty() ? p.x + p.y < 178 : p.order.iterator().next() == 1;
+                          }
+                        }
+                        """);
+
+        var direct = LivenessChecker.check(instance, PLAN, new Control(), Progress.Listener.SILENT);
+        var cached =
+                LivenessChecker.check(
+                        instance, PLAN.withAllCells(), new Control(), Progress.Listener.SILENT);
+
+        assertInstanceOf(
+                Verdict.NotLive.class,
+                direct.report().verdict(),
+                direct.report().verdict()::toString);
+        assertEquals(cached.claimResults(), direct.claimResults());
+    }
+
+    @Test
+    void storedHashIsTheStableHashAndBelongsToOneEquivalence() {
+        var instance = grid("", "");
+        var point = instance.setup().shared().getFirst();
+        var hasher = new FastValueHasher(StateEquivalence.of(instance.model()));
+        assertEquals(0, hasher.storedHashOf(point));
+
+        assertEquals(StableHash.of(point), hasher.of(point));
+
+        assertEquals(StableHash.of(point), hasher.storedHashOf(point));
+        assertEquals(
+                0,
+                new FastValueHasher(StateEquivalence.withoutAnalysis(instance.model()))
+                        .storedHashOf(point));
+    }
+
     record None() {}
 
     record Count(int n) {}
@@ -269,6 +325,37 @@ class DirectEvaluationTest {
                         : to(new Digit(self.value + 1));
             }
         }
+    }
+
+    /// Three hosts, each of which sees the same input in many states.
+    static final class CountsCalls implements Protocol<None> {
+        private static final AtomicInteger CALLS = new AtomicInteger();
+
+        @Override
+        public Setup setup(None bounds) {
+            return new Setup().hosts(Digit.class, 3, _ -> Outcome.to(new Digit(0)));
+        }
+
+        record Turn() implements HostAction<Digit> {
+            @Override
+            public Outcome<Digit> step(Digit self, Local at) {
+                CALLS.incrementAndGet();
+                return self.value == 9 ? skip("done") : to(new Digit(self.value + 1));
+            }
+        }
+    }
+
+    @Test
+    void repeatedInputsAreReplayedAndStillCounted() {
+        var report =
+                Failures.report(
+                        CountsCalls.class,
+                        PLAN.withWorkers(1).withOptimizations(Optimizations.DIRECT));
+
+        assertTrue(isDirect(report));
+        assertEquals(1_000, report.census().distinct());
+        assertEquals(2_700, report.coverage().actions().getFirst().enabled());
+        assertTrue(CountsCalls.CALLS.get() < 1_000, CountsCalls.CALLS::toString);
     }
 
     @Test

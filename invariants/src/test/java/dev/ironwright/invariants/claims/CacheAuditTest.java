@@ -82,7 +82,7 @@ class CacheAuditTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "DIRECT_INPUTS", mode = EnumSource.Mode.EXCLUDE)
     void auditDetectsDeliberatelyCorruptedCacheEntries(ClaimCache cache) {
         var settings = CacheSettings.of(Optimizations.EAGER).auditingEveryResult();
         assertTrue(IntStream.range(0, SEEDS).anyMatch(seed -> auditFails(cache, seed, settings)));

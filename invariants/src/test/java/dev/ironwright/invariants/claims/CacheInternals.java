@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -47,6 +48,8 @@ final class CacheInternals {
             case Object[] array -> Stream.of(array);
             case Collection<?> collection -> collection.stream();
             case Map<?, ?> map -> map.values().stream();
+            case Supplier<?> lazy when lazy.toString().contains("PassingInputsCache") ->
+                    Stream.of(lazy.get());
             case ClaimEvaluator _ -> Stream.empty();
             default ->
                     object instanceof AppendOnlyArray<?>
@@ -123,6 +126,8 @@ final class CacheInternals {
                                     bits -> ids().anyMatch(row -> bits.wordsOfRow(row).length > 0));
             case GROUP_RESULTS, REFINEMENTS -> resultMaps(cache).anyMatch(map -> map.size() > 0);
             case HOST_GROUPS -> cachedGroupLists().anyMatch(lists -> lists[0] != null);
+            case PASSING_INPUTS -> instancesOf("PassingInputsCache").findAny().isPresent();
+            case DIRECT_INPUTS -> throw new IllegalArgumentException("each worker has its own");
             case READ_TRACKING -> instancesOf("SlotProjection").findAny().isPresent();
             case PACKET_SEARCHES ->
                     instancesOf("PacketQueryCache$CachedResult").findAny().isPresent();
@@ -147,6 +152,11 @@ final class CacheInternals {
                                                     lists[i] == null
                                                             ? null
                                                             : Arrays.copyOf(lists[i], 0)));
+            // With all parts replaced by one, different inputs get the same key.
+            case PASSING_INPUTS ->
+                    valuesOf("PassingInputsCache", "parts", Object[].class)
+                            .forEach(parts -> Arrays.fill(parts, parts[0]));
+            case DIRECT_INPUTS -> throw new IllegalArgumentException("each worker has its own");
             case READ_TRACKING ->
                     valuesOf("SlotProjection", "projectionIdByValueId", int[].class)
                             .forEach(projections -> Arrays.fill(projections, 1));

@@ -55,7 +55,7 @@ class CacheSwitchTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "DIRECT_INPUTS", mode = EnumSource.Mode.EXCLUDE)
     void disablingOneCacheLeavesItEmptyAndKeepsTheResult(ClaimCache cache) {
         boolean cacheWasUsed = false;
         for (int i = 0; i < SEEDS; i++) {
@@ -70,7 +70,7 @@ class CacheSwitchTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "DIRECT_INPUTS", mode = EnumSource.Mode.EXCLUDE)
     void auditingEveryCacheHitChangesNeitherResultNorEvaluationCounts(ClaimCache cache) {
         for (int i = 0; i < SEEDS / 2; i++) {
             var instance = RandomClaims.using(cache, Seeds.ofInt(i));

@@ -67,6 +67,9 @@ final class RandomClaims implements Protocol<RandomClaims.Bounds> {
                 switch (cache) {
                     case GROUP_RESULTS, PASSING_PAIRS, HOST_GROUPS, READ_TRACKING ->
                             List.of("TwoHosts");
+                    case PASSING_INPUTS -> List.of("ThreePackets");
+                    case DIRECT_INPUTS ->
+                            throw new IllegalArgumentException("see DirectClaimCacheTest");
                     case PACKET_MASKS -> List.of("HostAndNote");
                     case PACKET_SEARCHES -> List.of("HostAndSearch");
                     case STEPS -> List.of("TwoChanges");
@@ -105,6 +108,14 @@ final class RandomClaims implements Protocol<RandomClaims.Bounds> {
         @Override
         public boolean holds() {
             return bounds.allows(node.state().phase(), node.id(), note);
+        }
+    }
+
+    record ThreePackets(Packet<Note> one, Packet<Note> other, Packet<Ack> ack, Bounds bounds)
+            implements Invariant {
+        @Override
+        public boolean holds() {
+            return one.equals(other) || bounds.pick(300, one, other, ack) != 0;
         }
     }
 

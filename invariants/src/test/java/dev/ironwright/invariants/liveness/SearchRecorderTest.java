@@ -1,15 +1,20 @@
 package dev.ironwright.invariants.liveness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Optimizations;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
+import dev.ironwright.explorer.reference.RandomProtocols;
+import dev.ironwright.explorer.reference.RandomSharedReceivers;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.Monitors;
+import dev.ironwright.invariants.fixtures.Sweeps;
+import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
@@ -22,9 +27,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
 
 /// Compares the graph that the safety search records with the graph of a second, uncached
 /// exploration.
@@ -69,6 +77,86 @@ class SearchRecorderTest {
         assertEquals(Optional.empty(), record(instance, PLAN.withMaxStates(100)));
         assertEquals(
                 Optional.empty(), record(instance, PLAN.withPartialOrder(Plan.PartialOrder.ON)));
+    }
+
+    @Test
+    void directEvaluationGivesTheSameLassosAsTheTables() {
+        assertSameResults(Sweeps.fixed("0 1 2 3"));
+    }
+
+    @Tag("integration")
+    @Test
+    void directEvaluationGivesTheSameLassosOnRandomProtocols() {
+        assertSameResults(Sweeps.anchoredRange(4, 28));
+    }
+
+    private static void assertSameResults(LongStream seeds) {
+        var directVerdicts = new HashSet<Class<?>>();
+        Sweeps.forEach(
+                seeds,
+                seed -> {
+                    var instance = randomInstance(seed);
+                    var expected = results(explore(instance, Optimizations.TABLES));
+                    var direct = explore(instance, Optimizations.DIRECT);
+                    assertEquals(expected, results(direct));
+                    assertEquals(expected, results(explore(instance, Optimizations.SWITCHING)));
+                    if (direct.storedEdges() != null) {
+                        expected.forEach(result -> directVerdicts.add(result.verdict().getClass()));
+                    }
+                });
+        assertTrue(
+                directVerdicts.containsAll(
+                        Set.of(LivenessVerdict.Holds.class, LivenessVerdict.Violated.class)),
+                directVerdicts::toString);
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource
+    void directEvaluationGivesTheSameGraphWithSharedVariablesAndFaults(Network network) {
+        var directGraphs = new ArrayList<StateGraph>();
+        Sweeps.forEach(
+                Sweeps.anchoredRange(0, 10),
+                seed -> {
+                    for (var instance :
+                            List.of(
+                                    RandomProtocols.instance(seed, network),
+                                    RandomSharedReceivers.instance(seed, network))) {
+                        var plan = PLAN.withWorkers(1).withMaxStates(100);
+                        var direct =
+                                explore(instance, plan.withOptimizations(Optimizations.DIRECT));
+                        assertEquals(
+                                edges(
+                                        explore(
+                                                instance,
+                                                plan.withOptimizations(Optimizations.TABLES))),
+                                edges(direct));
+                        if (direct.storedEdges() != null) {
+                            directGraphs.add(direct);
+                        }
+                    }
+                });
+        assertFalse(directGraphs.isEmpty());
+        assertTrue(directGraphs.stream().anyMatch(it -> it.transitionTables().hasEnvironment()));
+    }
+
+    private static StateGraph explore(Instance instance, Optimizations mode) {
+        return explore(instance, PLAN.withOptimizations(mode));
+    }
+
+    private static StateGraph explore(Instance instance, Plan plan) {
+        var tables = new Tables(instance, plan.optimizations());
+        return new StateGraph(tables, Monitors.of(tables), new LivenessLimits(plan, new Control()))
+                .explore();
+    }
+
+    private static List<LivenessClaimResult> results(StateGraph graph) {
+        var instance = graph.transitionTables().instance();
+        var decider = new LivenessClaimDecider(graph, instance.setup().fairness());
+        return instance.model().claims().stream()
+                .filter(it -> it.is(Temporal.class) && graph.size() > 0)
+                .map(decider::decideWithinLimits)
+                .toList();
     }
 
     private static Instance randomInstance(long seed) {

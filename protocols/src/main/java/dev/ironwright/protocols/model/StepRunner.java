@@ -92,15 +92,25 @@ public final class StepRunner {
     @SuppressWarnings({"unchecked", "rawtypes"})
     public static Outcome<?> evaluate(
             Action<?> action, Object state, Object extraInput, Local local) {
-        return switch (action) {
-            case HostAction typedAction -> typedAction.step(state, local);
-            case Receive typedAction -> typedAction.step(state, (Packet) extraInput, local);
-            case ReadInbox typedAction -> typedAction.step(state, (Inbox) extraInput, local);
-            case PairAction typedAction -> typedAction.step(state, (At) extraInput, local);
-            case HostSharedAction typedAction -> typedAction.step(state, extraInput, local);
-            case SharedAction typedAction -> typedAction.step(state);
-            case ReadHosts typedAction -> typedAction.step(state, (Hosts) extraInput);
-        };
+        // A pattern switch is slower here, because the JIT compiler does not inline its dispatch.
+        if (action instanceof HostAction it) {
+            return it.step(state, local);
+        }
+        if (action instanceof Receive it) {
+            return it.step(state, (Packet) extraInput, local);
+        }
+        if (action instanceof ReadInbox it) {
+            return it.step(state, (Inbox) extraInput, local);
+        }
+        if (action instanceof PairAction it) {
+            return it.step(state, (At) extraInput, local);
+        }
+        if (action instanceof HostSharedAction it) {
+            return it.step(state, extraInput, local);
+        }
+        return action instanceof SharedAction it
+                ? it.step(state)
+                : ((ReadHosts) action).step(state, (Hosts) extraInput);
     }
 
     /// Removes the transitions that violate a [StepConstraint] from an action's result.

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -223,7 +224,7 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                         this::pollLimitsAndProgress);
             }
             stateLayout = expandFrontier(pool);
-            pool.runAndWait(this::verifyStoredValues, this::pollLimitsAndProgress);
+
             if (interningPolicy.mayHaveMergedStates()) {
                 limits.markReached(Limit.CANCELLED);
                 return false;
@@ -272,12 +273,19 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                         queuedStateCount() / CHUNKS_PER_WORKER / workers.size(),
                         MIN_STATES_PER_CHUNK,
                         StateChunk.MAX_STATES);
+        var unfinishedWorkers = new AtomicInteger(workersNeeded);
         Function<SearchWorker, PackedLayout> expansion =
-                worker ->
-                        worker.expand(
-                                sourceFrontier::takeNextChunk,
-                                new Frontier.Writer(stateLog, startLayout, chunkCapacity),
-                                this::shouldContinue);
+                worker -> {
+                    var writer = new Frontier.Writer(stateLog, startLayout, chunkCapacity);
+                    var layout =
+                            worker.expand(
+                                    sourceFrontier::takeNextChunk, writer, this::shouldContinue);
+                    // A separate task would put the threads to sleep once more in every level.
+                    if (unfinishedWorkers.decrementAndGet() == 0) {
+                        verifyStoredValues();
+                    }
+                    return layout;
+                };
         var activeWorkers = workers.subList(0, workersNeeded).stream();
         var tasks = activeWorkers.map(it -> pool.submit(() -> expansion.apply(it))).toList();
         return pool.awaitAll(tasks, this::pollLimitsAndProgress).stream()

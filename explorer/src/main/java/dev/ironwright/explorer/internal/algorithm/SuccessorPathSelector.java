@@ -36,7 +36,6 @@ final class SuccessorPathSelector {
                                 && !hasCheckpoints
                                 && context.claimMonitor().supportsDirect()
                                 && context.plan().optimizations() != Optimizations.TABLES,
-                        reduction instanceof SymmetryReduction,
                         reduction::groupOfSlot);
     }
 

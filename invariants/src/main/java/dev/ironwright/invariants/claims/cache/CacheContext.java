@@ -26,11 +26,11 @@ public final class CacheContext {
         return abstractions;
     }
 
-    ObservedParts observedParts() {
+    public ObservedParts observedParts() {
         return abstractions.observedParts();
     }
 
-    CacheSettings settings() {
+    public CacheSettings settings() {
         return abstractions.settings();
     }
 

@@ -222,9 +222,7 @@ final class ClaimGroup {
     /// Checks all tuples, assuming nothing about earlier states.
     boolean holdsFromScratch(int[] stateBefore, int[] stateVector) {
         if (!transitionTables.optimizations().enabled()) {
-            synchronized (transitionTables) {
-                return groupBindings.allBindingsHold(stateBefore, stateVector);
-            }
+            return groupBindings.allBindingsHold(stateBefore, stateVector);
         }
         boolean claimsHold = checkAllBindings(stateBefore, stateVector, true);
         if (claimsHold && passingPairs != null) {
@@ -279,7 +277,7 @@ final class ClaimGroup {
     }
 
     private boolean holdsWithoutCache(int[] stateBefore, int[] stateVector) {
-        assert usesSingleLookup : "only single-valued parts can be evaluated without the lock";
+        assert usesSingleLookup : "only single-valued parts have one value in a state";
         var witnesses = groupBindings.witnessCandidates(stateBefore, stateVector);
         var memo = Objects.requireNonNull(searchMemo);
         int memoResult =
@@ -357,8 +355,10 @@ final class ClaimGroup {
                         : cache.keyOfStatePart(quantifiedParts.size(), stateBefore, stateVector));
     }
 
+    /// Evaluates the claims before taking the lock, so two workers may evaluate the same tuples.
     private boolean evaluateAndCache(
             int partIndex, int elementId, int[] stateBefore, int[] stateVector) {
+        boolean claimsHold = evaluateBindings(partIndex, elementId, stateBefore, stateVector);
         synchronized (transitionTables) {
             var cache = cachePolicy.cache();
             int cachedResult =
@@ -366,9 +366,8 @@ final class ClaimGroup {
                             partIndex,
                             resultCacheKey(cache, partIndex, elementId, stateBefore, stateVector));
             if (cachedResult != ClaimGroupResultCache.RESULT_UNKNOWN) {
-                return cachedResult == ClaimGroupResultCache.RESULT_HOLDS;
+                return claimsHold;
             }
-            boolean claimsHold = evaluateBindings(partIndex, elementId, stateBefore, stateVector);
             cachePolicy.recordEvaluation(
                     usesSingleLookup ? ClaimGroupEvaluator.ALL_STATE_PARTS : partIndex,
                     elementId,
@@ -389,15 +388,12 @@ final class ClaimGroup {
 
     private boolean evaluateBindings(
             int partIndex, int elementId, int[] stateBefore, int[] stateVector) {
-        assert Thread.holdsLock(transitionTables);
         if (usesSingleLookup) {
             return groupBindings.allBindingsHold(stateBefore, stateVector);
         }
         int resolvedElementId =
                 groupBindings.resolveElementId(partIndex, elementId, stateBefore, stateVector);
-        return hasOnlyPairBindings
-                        && !cachePolicy.tracksReads()
-                        && settings.usesCache(ClaimCache.GROUP_RESULTS)
+        return hasOnlyPairBindings && settings.usesCache(ClaimCache.GROUP_RESULTS)
                 ? holdsInAllPairs(partIndex, resolvedElementId, stateBefore, stateVector)
                 : groupBindings.holdsForElement(
                         partIndex, resolvedElementId, stateBefore, stateVector);
@@ -423,7 +419,12 @@ final class ClaimGroup {
                                     partIndex, elementId, otherPartIndex, otherElementId)
                             ? 1
                             : 0;
-            pairResultsByPart.get(partIndex).put(elementId, otherElementId, cachedResult);
+            var results = pairResultsByPart.get(partIndex);
+            synchronized (results) {
+                if (results.get(elementId, otherElementId) == PairMap.ABSENT) {
+                    results.put(elementId, otherElementId, cachedResult);
+                }
+            }
         }
         return cachedResult == 0;
     }

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// Evaluates the claims of a [ClaimGroup] for each combination of quantified values, without
-/// caching.
+/// caching. Only evaluations that track reads or are not counted need the lock on the tables.
 final class ClaimGroupEvaluator {
 
     /// The part index that selects all tuples.
@@ -30,8 +30,19 @@ final class ClaimGroupEvaluator {
     private final Map<ClaimEvaluator, Set<ImmutableIntArray>> partIndicesByClaim =
             new LinkedHashMap<>();
     private final Map<ClaimEvaluator, ClaimEvaluator> uncountedEvaluators = new LinkedHashMap<>();
-    private @Nullable ClaimGroupReadTracker activeTracker;
-    private boolean isReplayingEvaluation;
+
+    /// Evaluates the original or the instrumented form of a claim.
+    @FunctionalInterface
+    private interface Evaluation {
+        boolean fails(
+                ClaimEvaluator claim,
+                ImmutableIntArray partIndexByComponent,
+                List<List<?>> valuesByComponent,
+                List<?> witnessCandidates);
+    }
+
+    private static final Evaluation ORIGINAL =
+            (claim, _, values, witnesses) -> claim.firstFailure(values, witnesses).isPresent();
 
     ClaimGroupEvaluator(
             Tables transitionTables,
@@ -56,12 +67,7 @@ final class ClaimGroupEvaluator {
         return partIndicesByClaim.keySet().stream().anyMatch(ClaimEvaluator::hasListener);
     }
 
-    void stopReadTracking() {
-        assert Thread.holdsLock(transitionTables);
-        activeTracker = null;
-    }
-
-    /// Enables read tracking and replays an earlier evaluation with it.
+    /// Repeats an evaluation with read tracking.
     ///
     /// @param statePartIndex the index of the part, or [#ALL_STATE_PARTS]
     /// @return true if the instrumented claims hold for these tuples
@@ -72,18 +78,15 @@ final class ClaimGroupEvaluator {
             int[] stateBefore,
             int[] state) {
         assert Thread.holdsLock(transitionTables);
-        activeTracker = tracker;
-        isReplayingEvaluation = true;
-        boolean claimsHold =
-                statePartIndex == ALL_STATE_PARTS
-                        ? allBindingsHold(stateBefore, state)
-                        : holdsForElement(
-                                statePartIndex,
-                                resolveElementId(statePartIndex, elementId, stateBefore, state),
-                                stateBefore,
-                                state);
-        isReplayingEvaluation = false;
-        return claimsHold;
+        Evaluation tracked = tracker::instrumentedClaimFails;
+        if (statePartIndex == ALL_STATE_PARTS) {
+            return allBindingsHold(
+                    tracked,
+                    valuesByPart(stateBefore, state),
+                    witnessCandidates(stateBefore, state));
+        }
+        int resolvedId = resolveElementId(statePartIndex, elementId, stateBefore, state);
+        return holdsForElement(tracked, statePartIndex, resolvedId, stateBefore, state);
     }
 
     /// Returns `elementId`, or the id of the only element if the part is single-valued.
@@ -94,20 +97,23 @@ final class ClaimGroupEvaluator {
 
     /// Returns true if all tuples hold.
     boolean allBindingsHold(int[] stateBefore, int[] state) {
-        assert Thread.holdsLock(transitionTables);
         return allBindingsHold(
                 valuesByPart(stateBefore, state), witnessCandidates(stateBefore, state));
     }
 
-    /// Returns true if all tuples of these values hold. Needs no lock if reads are not
-    /// tracked and no claim is added later.
+    /// Returns true if all tuples of these values hold.
     ///
     /// @param valuesByPart the values of each part
     /// @param witnessCandidates the witness candidates
     boolean allBindingsHold(List<List<?>> valuesByPart, List<?> witnessCandidates) {
+        return allBindingsHold(ORIGINAL, valuesByPart, witnessCandidates);
+    }
+
+    private boolean allBindingsHold(
+            Evaluation evaluation, List<List<?>> valuesByPart, List<?> witnessCandidates) {
         for (var claimEntry : partIndicesByClaim.entrySet()) {
             for (var partIndexByComponent : claimEntry.getValue()) {
-                if (claimFails(
+                if (evaluation.fails(
                         claimEntry.getKey(),
                         partIndexByComponent,
                         valuesByComponent(partIndexByComponent, valuesByPart),
@@ -157,7 +163,15 @@ final class ClaimGroupEvaluator {
 
     /// Returns true if all tuples that contain this element of this part hold.
     boolean holdsForElement(int statePartIndex, int elementId, int[] stateBefore, int[] state) {
-        assert Thread.holdsLock(transitionTables);
+        return holdsForElement(ORIGINAL, statePartIndex, elementId, stateBefore, state);
+    }
+
+    private boolean holdsForElement(
+            Evaluation evaluation,
+            int statePartIndex,
+            int elementId,
+            int[] stateBefore,
+            int[] state) {
         var valuesByPart = valuesByPart(stateBefore, state);
         var witnessCandidates = witnessCandidates(stateBefore, state);
         var singleElement = List.of(observedParts.get(statePartIndex).elementValue(elementId));
@@ -170,7 +184,7 @@ final class ClaimGroupEvaluator {
                     if (partIndexByComponent.get(componentIndex) == statePartIndex) {
                         var restrictedValues = new ArrayList<>(valuesByComponent);
                         restrictedValues.set(componentIndex, singleElement);
-                        if (claimFails(
+                        if (evaluation.fails(
                                 claimEntry.getKey(),
                                 partIndexByComponent,
                                 restrictedValues,
@@ -184,31 +198,10 @@ final class ClaimGroupEvaluator {
         return true;
     }
 
-    private boolean claimFails(
-            ClaimEvaluator evaluator,
-            ImmutableIntArray partIndexByComponent,
-            List<List<?>> valuesByComponent,
-            List<?> witnessCandidates) {
-        boolean originalClaimFails =
-                !isReplayingEvaluation
-                        && evaluator.firstFailure(valuesByComponent, witnessCandidates).isPresent();
-        if (activeTracker == null) {
-            return originalClaimFails;
-        }
-        boolean instrumentedClaimFails =
-                activeTracker.instrumentedClaimFails(
-                        evaluator, partIndexByComponent, valuesByComponent, witnessCandidates);
-        if (isReplayingEvaluation) {
-            return instrumentedClaimFails;
-        }
-        activeTracker.abandonTrackingUnless(originalClaimFails == instrumentedClaimFails);
-        return originalClaimFails;
-    }
-
     /// Returns true if a claim with two state-dependent components fails for this pair.
     boolean failsForElementPair(
             int statePartIndex, int elementId, int otherPartIndex, int otherElementId) {
-        assert activeTracker == null : "the reads of this evaluation would not be tracked";
+
         List<?> firstValue = List.of(observedParts.get(statePartIndex).elementValue(elementId));
         List<?> secondValue =
                 List.of(observedParts.get(otherPartIndex).elementValue(otherElementId));

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /// Checks the claims that read one host's state. Most transitions affect few of them, so the
 /// affected [ClaimGroup]s are cached for each transition.
@@ -53,8 +53,7 @@ final class HostClaimGroups {
             return groupListId == 0 ? null : groupLists[groupListId - 1];
         }
 
-        void put(int eventId, List<ClaimGroup> affectedGroups) {
-            assert Thread.holdsLock(transitionTables);
+        synchronized void put(int eventId, List<ClaimGroup> affectedGroups) {
             assert eventId != Arrival.NO_EVENT : "only an event determines the change of the host";
             int groupListId =
                     idsByGroupList.computeIfAbsent(affectedGroups, _ -> idsByGroupList.size());
@@ -119,24 +118,29 @@ final class HostClaimGroups {
     /// groups that read only the acting host, because the same transition always gives them
     /// the same result.
     private boolean checkAndCacheGroups(Arrival step, int[] stateBefore) {
+        // If the keys change meanwhile, the list goes to a snapshot that is no longer used.
+        var snapshot = currentSnapshot();
+        var affectedGroups = new ArrayList<ClaimGroup>();
+        for (var group : allGroups) {
+            if (group.isAffectedBy(hostIndex, stateBefore, step.state())) {
+                if (!group.holdsIfCheckedBefore(stateBefore, step.state())) {
+                    return false;
+                }
+                if (!group.dependsOnlyOnHost(hostIndex)) {
+                    affectedGroups.add(group);
+                }
+            }
+        }
+        snapshot.put(step.event(), affectedGroups);
+        return true;
+    }
+
+    private GroupsByEvent currentSnapshot() {
         synchronized (transitionTables) {
             if (groupsByEvent.cacheKeyVersion != cacheContext.keyVersion()) {
                 groupsByEvent = new GroupsByEvent(cacheContext.keyVersion());
             }
-            var groupsSnapshot = groupsByEvent;
-            var affectedGroups =
-                    Stream.of(allGroups)
-                            .filter(it -> it.isAffectedBy(hostIndex, stateBefore, step.state()))
-                            .toArray(ClaimGroup[]::new);
-            boolean claimsHold = holdsIncrementally(affectedGroups, step, stateBefore);
-            if (claimsHold) {
-                groupsSnapshot.put(
-                        step.event(),
-                        Stream.of(affectedGroups)
-                                .filter(it -> !it.dependsOnlyOnHost(hostIndex))
-                                .toList());
-            }
-            return claimsHold;
+            return groupsByEvent;
         }
     }
 }

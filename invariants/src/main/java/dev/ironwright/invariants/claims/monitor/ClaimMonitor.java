@@ -163,7 +163,7 @@ public final class ClaimMonitor implements InternalMonitor {
     public Monitor direct(SlotValues slotValues) {
         symmetryChecks.ifPresent(
                 it -> it.sampleClaimsReading(slotValues, transitionTables.firstChannelSlot()));
-        return new UncachedClaimMonitor(transitionTables, this, slotValues);
+        return new UncachedClaimMonitor(transitionTables, this, cacheContext, slotValues);
     }
 
     @Override

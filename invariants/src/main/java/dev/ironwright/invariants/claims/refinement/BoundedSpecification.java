@@ -4,6 +4,7 @@ import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Specified;
+import dev.ironwright.protocols.internal.bytecode.StoredHashFields;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
 import dev.ironwright.protocols.model.Model;
 
@@ -96,7 +97,9 @@ public final class BoundedSpecification {
     private static List<Field> instanceFields(Class<?> type) {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                 .flatMap(each -> Stream.of(each.getDeclaredFields()))
-                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .filter(field ->
+                        !Modifier.isStatic(field.getModifiers())
+                                && !StoredHashFields.includes(field))
                 .filter(Field::trySetAccessible)
                 .toList();
     }

@@ -92,6 +92,8 @@ public final class CheckCommand implements Command {
                                 "--keep-going", "reports a counterexample to every violated claim"),
                         OptionSpecs.flagOption(
                                 "--coverage", "prints which actions and claims were exercised"),
+                        OptionSpecs.flagOption(
+                                "--watch", "checks again whenever a source is saved"),
                         OptionSpecs.clusterOption(),
                         OptionSpecs.partitionsOption());
         return OptionSpecs.commandSpec(
@@ -106,6 +108,9 @@ public final class CheckCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) {
+        if (parsedOptions.hasOption("--watch")) {
+            return new CheckWatcher(parsedOptions, console).run();
+        }
         if (ClusterProcess.needsChildJvm(parsedOptions)) {
             return new ClusterProcess(console).run("check", parsedOptions);
         }

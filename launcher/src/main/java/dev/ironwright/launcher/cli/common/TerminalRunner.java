@@ -8,12 +8,23 @@ import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.launcher.console.ProgressLine;
 import dev.ironwright.launcher.text.ProgressText;
 
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Runs an operation in the terminal, with a progress line and cancellation by Ctrl-C.
 public final class TerminalRunner {
 
+    private static final ScopedValue<CompletableFuture<?>> OBSOLESCENCE = ScopedValue.newInstance();
+
     private TerminalRunner() {}
+
+    /// Runs a command whose operations stop, and throw [CancellationException] instead of returning a
+    /// partial result, once `obsolescence` completes.
+    public static <T> T runUntil(CompletableFuture<?> obsolescence, Supplier<T> command) {
+        return ScopedValue.where(OBSOLESCENCE, obsolescence).call(command::get);
+    }
 
     public static LivenessReport runCheck(ModelCheck modelCheck, Console console) {
         var searchControl = new Control();
@@ -27,8 +38,14 @@ public final class TerminalRunner {
             Console console, Control searchControl, Function<ProgressLine, T> operation) {
         var progressLine = new ProgressLine(console, System::nanoTime);
         InterruptHandler.onFirstInterrupt(searchControl::stop);
+        var obsolescence = OBSOLESCENCE.orElse(new CompletableFuture<>());
+        var _ = obsolescence.thenRun(searchControl::stop);
         try {
-            return operation.apply(progressLine);
+            var result = operation.apply(progressLine);
+            if (obsolescence.isDone()) {
+                throw new CancellationException();
+            }
+            return result;
         } finally {
             progressLine.erase();
         }

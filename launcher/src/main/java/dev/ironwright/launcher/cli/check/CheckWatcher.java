@@ -1,0 +1,117 @@
+package dev.ironwright.launcher.cli.check;
+
+import dev.ironwright.launcher.cli.common.CommandFailure;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.ParsedOptions;
+import dev.ironwright.launcher.cli.common.TerminalRunner;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.launcher.console.InterruptHandler;
+import dev.ironwright.protocols.loader.ModelFileChanges;
+
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/// Implements `check --watch`: repeats a check in this JVM whenever a file of the model is saved.
+record CheckWatcher(ParsedOptions options, Console console) {
+    private static final long POLL_MILLIS = 40;
+
+    /// Runs until the user interrupts it, or standard output is closed.
+    ExitCode run() {
+        rejectUnsupportedOptions();
+        var arguments = CheckArguments.of(options);
+        var model = arguments.modelChoice();
+        var changes =
+                ModelFileChanges.of(model.modelName(), model.classPath())
+                        .orElseThrow(() ->
+                                CommandFailure.usageError(
+                                        "--watch needs a model in files, but %s is built in"
+                                                .formatted(model.modelName()),
+                                        "Specify a .java file or a folder of sources."));
+        while (true) {
+            var saved = new CompletableFuture<Boolean>();
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("watching")
+                    .start(() -> pollUntilSaved(changes, saved));
+            try {
+                if (!checkOnce(arguments, saved) || !awaitSave(saved)) {
+                    return ExitCode.INTERRUPTED;
+                }
+            } finally {
+                saved.complete(false);
+            }
+            console.printErr(List.of("", "A file of the model has changed. Checking again.", ""));
+        }
+    }
+
+    private void rejectUnsupportedOptions() {
+        for (var option : List.of("--checkpoint", "--cluster")) {
+            if (options.hasOption(option)) {
+                throw CommandFailure.usageError(
+                        "--watch cannot be combined with " + option,
+                        "Omit one of the two options.");
+            }
+        }
+        if (options.outputFormat().isCiReport()) {
+            throw CommandFailure.usageError(
+                    "--watch cannot write a JUnit or SARIF report",
+                    "Use --format text or --format json.");
+        }
+    }
+
+    private static void pollUntilSaved(ModelFileChanges changes, CompletableFuture<Boolean> saved) {
+        try {
+            while (!saved.isDone() && !changes.poll()) {
+                Thread.sleep(POLL_MILLIS);
+            }
+            saved.complete(true);
+        } catch (InterruptedException | RuntimeException | Error e) {
+            saved.completeExceptionally(e);
+        }
+    }
+
+    /// Prints the result or the error of one check. Returns false if no other should follow.
+    private boolean checkOnce(CheckArguments arguments, CompletableFuture<Boolean> saved) {
+        try {
+            var exitCode =
+                    TerminalRunner.runUntil(
+                            saved, () -> CheckCommand.run(arguments, options, console));
+            if (exitCode == ExitCode.INTERRUPTED) {
+                return false;
+            }
+        } catch (CancellationException _) {
+            console.printErr("The search was cancelled.");
+        } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
+            new FailureReport(CommandFailure.of(e))
+                    .printInFormat(
+                            options.outputFormat(),
+                            options.positionalArgument(0),
+                            options.originalArguments(),
+                            console);
+        }
+        return !console.out().checkError();
+    }
+
+    /// Returns false if the user interrupts first.
+    @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly")
+    private boolean awaitSave(CompletableFuture<Boolean> saved) {
+        var interrupted = new CompletableFuture<Boolean>();
+        InterruptHandler.onFirstInterrupt(() -> interrupted.complete(true));
+        // Unloads the model's classes and returns the search's memory while the user is editing.
+        System.gc();
+        if (!saved.isDone() && !interrupted.isDone()) {
+            console.printErr(List.of("", "Watching for changes. Press Ctrl-C to stop."));
+        }
+        try {
+            CompletableFuture.anyOf(saved, interrupted).get();
+            return !interrupted.isDone();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("cannot watch the model's files", e);
+        }
+    }
+}

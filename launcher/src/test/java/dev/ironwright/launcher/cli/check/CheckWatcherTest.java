@@ -1,0 +1,183 @@
+package dev.ironwright.launcher.cli.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ironwright.launcher.Main;
+import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.protocols.loader.ModelFileChanges;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import javax.management.ObjectName;
+
+class CheckWatcherTest {
+    private static final String MODEL =
+            """
+            import dev.ironwright.protocols.*;
+            public class Count implements Specification<Count.Bounds> {
+              record Bounds() {}
+              record State(long n) {}
+              public Setup setup(Bounds bounds) { return new Setup().shared(new State(0)); }
+              record Add() implements SharedAction<State> {
+                public Outcome<State> step(State s) { return to(new State((s.n + 1) % Size.get())); }
+              }
+              record Natural(State s) implements Invariant {
+                public boolean holds() { return s.n >= 0; }
+              }
+            }
+            """;
+
+    @TempDir Path folder;
+
+    private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+    private final ExecutorService executor = Executors.newSingleThreadExecutor();
+
+    private final PrintStream output =
+            new PrintStream(OutputStream.nullOutputStream(), true, UTF_8) {
+                @Override
+                public void println(String line) {
+                    lines.add(line);
+                }
+            };
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        executor.shutdownNow();
+        assertTrue(executor.awaitTermination(1, TimeUnit.MINUTES));
+    }
+
+    /// Saves as many editors do: by renaming a new file.
+    private void saveSize(String size) throws IOException {
+        var draft =
+                Files.writeString(
+                        folder.resolve("draft"),
+                        "class Size { static long get() { return " + size + "; } }");
+        Files.move(draft, folder.resolve("Size.java"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private String saveModel() throws IOException {
+        return Files.writeString(folder.resolve("Count.java"), MODEL).toString();
+    }
+
+    private void watch() throws IOException {
+        String[] arguments = {"check", saveModel(), "--watch"};
+        executor.execute(() -> Main.run(arguments, output, output));
+    }
+
+    private void await(String text) throws InterruptedException {
+        var skipped = new ArrayList<String>();
+        do {
+            skipped.add(lines.poll(1, TimeUnit.MINUTES));
+            assertNotNull(skipped.getLast(), () -> text + " is not in " + skipped);
+        } while (!skipped.getLast().contains(text));
+    }
+
+    @Test
+    void checksAgainAfterEachSaveAndSurvivesErrors() throws Exception {
+        watch();
+        await("cannot find symbol");
+        saveSize("3");
+        await("3 distinct states");
+        saveSize("0");
+        await("ArithmeticException");
+        Files.delete(folder.resolve("Count.java"));
+        await("such file");
+        saveSize("5");
+        saveModel();
+        await("5 distinct states");
+        await("Watching for changes");
+    }
+
+    @Test
+    void saveCancelsARunningSearch() throws Exception {
+        saveSize("Long.MAX_VALUE");
+        watch();
+        await("searching");
+        saveSize("4");
+        await("The search was cancelled.");
+        await("4 distinct states");
+        await("Watching for changes");
+    }
+
+    @Test
+    void onlyFilesOfTheModelCount() throws IOException {
+        saveSize("3");
+        var changes = ModelFileChanges.of(saveModel(), List.of()).orElseThrow();
+
+        Files.writeString(folder.resolve("Unrelated.java"), "class Unrelated {}");
+        Files.writeString(folder.resolve("Count.java~"), "backup");
+        assertEquals(
+                List.of(false, false, false), Stream.generate(changes::poll).limit(3).toList());
+
+        saveSize("4");
+        assertEquals(List.of(false, true, false), Stream.generate(changes::poll).limit(3).toList());
+    }
+
+    @Tag("integration")
+    @Test
+    void classesOfEarlierVersionsAreUnloaded() throws Exception {
+        saveSize("1000");
+        watch();
+        await("Watching for changes");
+        for (int edit = 1; edit <= 10; edit++) {
+            saveSize(String.valueOf(1000 + edit));
+            await("Watching for changes");
+        }
+
+        var commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
+        var classes =
+                (String)
+                        ManagementFactory.getPlatformMBeanServer()
+                                .invoke(
+                                        commands,
+                                        "vmClassHierarchy",
+                                        new Object[] {new String[0]},
+                                        new String[] {String[].class.getName()});
+        assertTrue(classes.contains(getClass().getName()));
+        long versions = classes.lines().filter(line -> line.contains("-Count$Natural/")).count();
+        assertTrue(versions <= 2, versions + " versions are loaded");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lock, built in",
+        "lock --checkpoint saved, --checkpoint",
+        "lock --cluster local, --cluster",
+        "lock --format junit, JUnit"
+    })
+    void unsupportedUsesAreRejected(String arguments, String message) {
+        var text = new ByteArrayOutputStream();
+        var stream = new PrintStream(text, true, UTF_8);
+
+        assertEquals(
+                ExitCode.OPTIONS.number(),
+                Main.run(("check --watch " + arguments).split(" ", -1), stream, stream));
+        assertTrue(text.toString(UTF_8).contains(message), text.toString(UTF_8));
+    }
+}
