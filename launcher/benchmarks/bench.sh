@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--caches …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--caches …] [--lock …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
@@ -14,13 +14,14 @@
 # --start       instead: start-up time of the window and of "list", median of ten; needs no display
 # --tuples      instead: incremental against exhaustive invariant evaluation
 # --caches      instead: each claim cache on and off; further arguments go to caches.sh, such as model files
+# --lock        instead: the share of worker time under the tables' lock; further arguments are models, as for --caches
 # --allocation  instead: JMH on the hot loop with the allocation profiler
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 . "$root/.mvn/find-jdk.sh"
 
-only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' idle='' start='' spark='' caches=''
+only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' idle='' start='' spark='' caches='' lock=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -37,9 +38,10 @@ while [ $# -gt 0 ]; do
   --spark) spark=yes ;;
   --start) start=yes ;;
   --caches) caches=yes && shift && break ;;
+  --lock) lock=yes && shift && break ;;
   --large) large=$2 && shift ;;
-  -h | --help) sed -n '2,17s/^# \{0,1\}//p' "$0" && exit 0 ;;
-  *) sed -n '2,17s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
+  -h | --help) sed -n '2,18s/^# \{0,1\}//p' "$0" && exit 0 ;;
+  *) sed -n '2,18s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
   esac
   shift
 done
@@ -162,6 +164,35 @@ if [ -n "$caches" ]; then
   } >"$work/report"
   cat "$work/report"
   [ -z "$write" ] || put caches <"$work/report"
+  exit
+fi
+
+if [ -n "$lock" ]; then
+  "$root/ironwright" list >/dev/null
+  [ $# -gt 0 ] || set -- 'lock-ring --set hosts=3 --set epochs=6 --set locks=5 --set reach=1' \
+    'iron-rsl:large --max-states 1000000' 'iron-kv:large --max-states 1500000' \
+    'ring-buffer --set writers=3 --set readers=3 --set size=5 --set numbers=120' raft
+  {
+    echo '| search | worker time under the lock |'
+    echo '|---|---:|'
+    for model in "$@"; do
+      # Exit code 78 means that a limit stopped the search.
+      # shellcheck disable=SC2086 # the model has options
+      "$JAVA_HOME/bin/java" "@$root/.mvn/java.options" "@$root/.mvn/collector.options" -Xms256m \
+        -cp "$root/launcher/target/ironwright/ironwright.jar" "$here/src/main/java/dev/ironwright/benchmarks/LockShare.java" \
+        check $model --workers 1 --symmetry off --por off >"$work/out" 2>"$work/err" || [ $? = 78 ] || {
+        cat "$work/out" "$work/err" >&2
+        exit 1
+      }
+      say "$model" && sed -n '/^lock share: /,$p' "$work/err" >&2
+      echo "| \`$model\` | $(sed -n 's/^lock share: //p' "$work/err") |"
+    done
+    echo
+    echo "One sampled run each, with one worker and no reductions. Measured with \`./ironwright bench --lock\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put lock <"$work/report"
   exit
 fi
 

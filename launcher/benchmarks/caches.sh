@@ -15,6 +15,7 @@ workloads='GROUP_RESULTS PACKET_MASKS|multi-paxos
 PASSING_PAIRS|two-phase-commit --set resourceManagers=8 --property Consistent
 HOST_GROUPS|two-phase-commit --set resourceManagers=9 --property Consistent
 STEPS|two-phase-commit --set resourceManagers=8
+DIRECT_INPUTS|ring-buffer --set writers=3 --set readers=3 --set size=5 --set numbers=120
 PACKET_SEARCHES|iron-kv:large --max-depth 9
 READ_TRACKING|iron-rsl:large --max-depth 27'
 
@@ -26,7 +27,8 @@ while [ $# -gt 0 ]; do
   esac
   shift
 done
-all=$(cut -d'|' -f1 <<<"$workloads" | tr ' ' '\n' | awk '!seen[$0]++' | paste -sd ' ')
+# PASSING_INPUTS needs a model with a claim over two packets and the shared variables.
+all="$(cut -d'|' -f1 <<<"$workloads" | paste -sd ' ') PASSING_INPUTS"
 [ ${#models[@]} = 0 ] || workloads=$(for model in "${models[@]}"; do echo "${caches:-$all}|$model"; done)
 
 work=$(mktemp -d)

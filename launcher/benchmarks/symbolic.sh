@@ -37,10 +37,10 @@ while IFS='|' read -r compared limit model; do
   echo "$row $seconds s | $(awk -v a="$seconds" -v b="$fast" 'BEGIN {printf "%.1f", a / b}') |"
 done <<'MODELS'
 yes|5m|iron-rsl:large
-yes|5m|multi-paxos --set lastBallot=3
+no|5m|multi-paxos --set lastBallot=3
 yes|5m|lock-ring --set epochs=9
 no|5m|iron-rsl:full-view-change
-no|5m|iron-rsl:full-view-change --set heartbeats=0,1 --set heartbeatClocks=0
+no|1m|iron-rsl:full-view-change --set heartbeats=0,1 --set heartbeatClocks=0
 no|5m|iron-rsl:full-view-change --set catchesUp=true --set catchesUpWithVotes=true --set restsWhenIdle=true --set rememberedClients=1
 no|1m|raft --set terms=3
 no|1m|paxos --set acceptors=5

@@ -8,6 +8,7 @@ import dev.ironwright.explorer.rows.RowSource;
 import dev.ironwright.explorer.rows.UncachedTransitions;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.protocols.model.MistakeException;
 
 import org.jspecify.annotations.Nullable;
 

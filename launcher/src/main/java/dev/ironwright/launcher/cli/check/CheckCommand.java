@@ -31,6 +31,7 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.ProgressText;
 
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 import java.util.List;
 import java.util.Optional;
@@ -63,11 +64,7 @@ public final class CheckCommand implements Command {
                                 "NAME",
                                 "only searches for a shortest trace to this goal"),
                         OptionSpecs.startStateOption(),
-                        OptionSpecs.choiceOption(
-                                "--por",
-                                List.of("auto", "on", "off"),
-                                "partial-order reduction: prunes redundant interleavings;",
-                                "auto: enabled for large models"),
+                        partialOrderOption(),
                         OptionSpecs.workersOption(),
                         OptionSpecs.valueOption("--max-depth", "N", "limits the search depth to N"),
                         OptionSpecs.valueOption(
@@ -104,6 +101,14 @@ public final class CheckCommand implements Command {
                                 "check paxos:forgets-vote --expect violated --trace bug.itf.json",
                                 "check MyProtocol.java --max-time 60s --format json"))
                 .addPositional(OptionSpecs.modelParameter());
+    }
+
+    private static OptionSpec partialOrderOption() {
+        return OptionSpecs.choiceOption(
+                "--por",
+                List.of("auto", "on", "off"),
+                "partial-order reduction: prunes redundant interleavings;",
+                "auto: enabled for large models");
     }
 
     @Override

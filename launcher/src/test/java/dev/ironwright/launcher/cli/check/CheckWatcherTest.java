@@ -114,6 +114,7 @@ class CheckWatcherTest {
         await("Watching for changes");
     }
 
+    @Tag("integration")
     @Test
     void saveCancelsARunningSearch() throws Exception {
         saveSize("Long.MAX_VALUE");
