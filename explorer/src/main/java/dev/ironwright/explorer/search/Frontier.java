@@ -8,6 +8,7 @@ import dev.ironwright.explorer.store.StateChunk;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// The unexpanded states of one breadth-first level: a range of chunks in the state log, which
@@ -113,9 +114,11 @@ public final class Frontier {
             stateLog.recycle(expandedChunk);
         }
 
-        /// See [Chunk#attach(int[], Object[])].
-        void attachSlotValues(int[] uninternedSlots, Object[] slotValues) {
+        /// See [StateChunk#attachToLastState].
+        void attachSlotValues(int[] uninternedSlots, Object[] slotValues, long[] words) {
             currentChunk.attachToLastState(uninternedSlots, slotValues);
+            Objects.requireNonNull(currentChunk.uninternedValues())
+                    .setStateWords(currentChunk.size() - 1, words);
         }
 
         /// Marks the most recently added state as the initial state with the given index.

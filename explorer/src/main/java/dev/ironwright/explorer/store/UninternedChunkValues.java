@@ -8,12 +8,14 @@ public final class UninternedChunkValues {
 
     private final int[] uninternedSlots;
     private Object[] flattenedValues;
+    private long[] flattenedWords;
 
     /// @param uninternedSlots the slots whose values are stored here instead of in the packed
     ///     states
     UninternedChunkValues(int[] uninternedSlots) {
         this.uninternedSlots = uninternedSlots;
         flattenedValues = new Object[16 * uninternedSlots.length];
+        flattenedWords = new long[flattenedValues.length];
     }
 
     /// Returns the number of slots.
@@ -31,14 +33,27 @@ public final class UninternedChunkValues {
         return flattenedValues[stateIndex * uninternedSlots.length + slotPosition];
     }
 
+    /// Returns what that value contributes to the fingerprint.
+    public long wordAt(int stateIndex, int slotPosition) {
+        return flattenedWords[stateIndex * uninternedSlots.length + slotPosition];
+    }
+
     /// Stores the values of the state with this index, which must follow the previous one.
     void setStateValues(int stateIndex, Object[] stateValues) {
         int stateOffset = stateIndex * uninternedSlots.length;
         if (stateOffset == flattenedValues.length) {
             flattenedValues = Arrays.copyOf(flattenedValues, 4 * stateOffset);
+            flattenedWords = Arrays.copyOf(flattenedWords, 4 * stateOffset);
         }
         for (int slotPosition = 0; slotPosition < uninternedSlots.length; slotPosition++) {
             flattenedValues[stateOffset + slotPosition] = stateValues[slotPosition];
+        }
+    }
+
+    /// Stores the words of the values that were stored last.
+    public void setStateWords(int stateIndex, long[] words) {
+        for (int i = 0; i < words.length; i++) {
+            flattenedWords[stateIndex * words.length + i] = words[i];
         }
     }
 }

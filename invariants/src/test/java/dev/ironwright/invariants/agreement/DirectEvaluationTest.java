@@ -31,6 +31,7 @@ import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.Specification;
+import dev.ironwright.protocols.internal.bytecode.StoredHashFields;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
@@ -211,19 +212,23 @@ class DirectEvaluationTest {
     }
 
     @Test
-    void storedHashIsTheStableHashAndBelongsToOneEquivalence() {
+    void storedHashIsUsedOnlyUnderItsEquivalence() throws ReflectiveOperationException {
         var instance = grid("", "");
         var point = instance.setup().shared().getFirst();
-        var hasher = new FastValueHasher(StateEquivalence.of(instance.model()));
-        assertEquals(0, hasher.storedHashOf(point));
+        var equivalence = StateEquivalence.of(instance.model());
+        var storedHash = point.getClass().getDeclaredField(StoredHashFields.HASH);
+        storedHash.setAccessible(true);
+        long hash = StableHash.of(point);
+        assertEquals(hash, new FastValueHasher(equivalence).of(point));
+        assertEquals(hash, storedHash.getLong(point));
 
-        assertEquals(StableHash.of(point), hasher.of(point));
+        storedHash.setLong(point, 42);
 
-        assertEquals(StableHash.of(point), hasher.storedHashOf(point));
+        assertEquals(42, new FastValueHasher(equivalence).of(point));
+        assertEquals(hash, FastValueHasher.ignoringCachedHashes(equivalence).of(point));
         assertEquals(
-                0,
-                new FastValueHasher(StateEquivalence.withoutAnalysis(instance.model()))
-                        .storedHashOf(point));
+                hash,
+                new FastValueHasher(StateEquivalence.withoutAnalysis(instance.model())).of(point));
     }
 
     record None() {}

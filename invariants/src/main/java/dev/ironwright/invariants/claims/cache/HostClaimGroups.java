@@ -32,7 +32,7 @@ final class HostClaimGroups {
     private volatile GroupsByEvent groupsByEvent;
 
     /// The groups to check after each transition. Valid until claims read additional fields.
-    private final class GroupsByEvent {
+    private static final class GroupsByEvent {
         final int cacheKeyVersion;
         final Map<List<ClaimGroup>, Integer> idsByGroupList = new HashMap<>();
         volatile ClaimGroup[][] groupLists = new ClaimGroup[4][];
