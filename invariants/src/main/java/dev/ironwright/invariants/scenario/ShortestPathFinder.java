@@ -103,7 +103,10 @@ public final class ShortestPathFinder {
                         .toList();
         if (!goalNames.contains(goalName)) {
             throw new IllegalArgumentException(
-                    "unknown goal %s; use one of %s".formatted(goalName, goalNames));
+                    goalNames.isEmpty()
+                            ? "unknown goal %s; the model has none, so declare a Reachable record"
+                                    .formatted(goalName)
+                            : "unknown goal %s; use one of %s".formatted(goalName, goalNames));
         }
     }
 

@@ -56,7 +56,7 @@ record CheckWatcher(ParsedOptions options, Console console) {
         }
         if (options.outputFormat().isCiReport()) {
             throw CommandFailure.usageError(
-                    "--watch cannot write a JUnit or SARIF report",
+                    "--watch does not support the JUnit and SARIF formats",
                     "Use --format text or --format json.");
         }
     }

@@ -8,6 +8,8 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.reflect.TypeToken;
 
+import dev.ironwright.protocols.internal.bytecode.StoredHashFields;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Array;
@@ -92,7 +94,9 @@ public final class ObjectCopier {
     public static List<Field> instanceFields(Class<?> type) {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                 .flatMap(hierarchyClass -> Arrays.stream(hierarchyClass.getDeclaredFields()))
-                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .filter(field ->
+                        !Modifier.isStatic(field.getModifiers())
+                                && !StoredHashFields.includes(field))
                 .toList();
     }
 
