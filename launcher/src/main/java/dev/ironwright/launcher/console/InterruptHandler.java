@@ -62,6 +62,13 @@ public final class InterruptHandler {
         PROCESS_HANDLER.setStopAction(stopAction);
     }
 
+    /// Makes the first interrupt end the process again.
+    public static void removeStopAction() {
+        synchronized (PROCESS_HANDLER) {
+            PROCESS_HANDLER.stopAction = null;
+        }
+    }
+
     /// Forwards every later interrupt to a child process. The child must have
     /// [#FORWARDED_BY_PARENT_PROPERTY] set, because a terminal interrupts both processes.
     public static void forwardInterrupts(Runnable interruptChild) {

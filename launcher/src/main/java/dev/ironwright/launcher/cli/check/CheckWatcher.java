@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 /// Implements `check --watch`: repeats a check in this JVM whenever a file of the model is saved.
 record CheckWatcher(ParsedOptions options, Console console) {
@@ -74,6 +75,7 @@ record CheckWatcher(ParsedOptions options, Console console) {
 
     /// Prints the result or the error of one check. Returns false if no other should follow.
     private boolean checkOnce(CheckArguments arguments, CompletableFuture<Boolean> saved) {
+        InterruptHandler.removeStopAction();
         try {
             var exitCode =
                     TerminalRunner.runUntil(
@@ -82,7 +84,7 @@ record CheckWatcher(ParsedOptions options, Console console) {
                 return false;
             }
         } catch (CancellationException _) {
-            console.printErr("The search was cancelled.");
+            console.printErr("The check was cancelled.");
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
             new FailureReport(CommandFailure.of(e))
                     .printInFormat(
@@ -102,6 +104,11 @@ record CheckWatcher(ParsedOptions options, Console console) {
         // Unloads the model's classes and returns the search's memory while the user is editing.
         System.gc();
         if (!saved.isDone() && !interrupted.isDone()) {
+            if (isModelCodeRunning()) {
+                console.printErr(
+                        "Warning: model code that did not return is still running. Restart the"
+                                + " command to stop it.");
+            }
             console.printErr(List.of("", "Watching for changes. Press Ctrl-C to stop."));
         }
         try {
@@ -113,5 +120,11 @@ record CheckWatcher(ParsedOptions options, Console console) {
         } catch (ExecutionException e) {
             throw new IllegalStateException("cannot watch the model's files", e);
         }
+    }
+
+    private static boolean isModelCodeRunning() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .anyMatch(frame -> "model".equals(frame.getClassLoaderName()));
     }
 }

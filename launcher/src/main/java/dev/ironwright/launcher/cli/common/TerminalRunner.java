@@ -26,6 +26,12 @@ public final class TerminalRunner {
         return ScopedValue.where(OBSOLESCENCE, obsolescence).call(command::get);
     }
 
+    static void throwIfObsolete() {
+        if (OBSOLESCENCE.isBound() && OBSOLESCENCE.get().isDone()) {
+            throw new CancellationException();
+        }
+    }
+
     public static LivenessReport runCheck(ModelCheck modelCheck, Console console) {
         var searchControl = new Control();
         return run(
@@ -42,9 +48,7 @@ public final class TerminalRunner {
         var _ = obsolescence.thenRun(searchControl::stop);
         try {
             var result = operation.apply(progressLine);
-            if (obsolescence.isDone()) {
-                throw new CancellationException();
-            }
+            throwIfObsolete();
             return result;
         } finally {
             progressLine.erase();

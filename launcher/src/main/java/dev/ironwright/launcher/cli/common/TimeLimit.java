@@ -75,7 +75,7 @@ public final class TimeLimit {
                         Uninterruptibles.getUninterruptibly(
                                 task, POLL_MILLIS, TimeUnit.MILLISECONDS));
             } catch (TimeoutException _) {
-                // Check the limits again.
+                TerminalRunner.throwIfObsolete();
             } catch (ExecutionException e) {
                 var cause = Objects.requireNonNull(e.getCause());
                 Throwables.throwIfUnchecked(cause);

@@ -2,12 +2,15 @@ package dev.ironwright.launcher.cli.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.launcher.Main;
 import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.TerminalRunner;
+import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.protocols.loader.ModelFileChanges;
 
 import org.junit.jupiter.api.AfterEach;
@@ -25,9 +28,12 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -121,9 +127,26 @@ class CheckWatcherTest {
         watch();
         await("searching");
         saveSize("4");
-        await("The search was cancelled.");
+        await("The check was cancelled.");
         await("4 distinct states");
         await("Watching for changes");
+    }
+
+    @Test
+    void saveAbandonsALoadThatDoesNotReturn() {
+        var saved = new CompletableFuture<Boolean>();
+        var never = new CompletableFuture<Boolean>();
+        var limit = new TimeLimit(Duration.ofHours(1));
+
+        assertThrows(
+                CancellationException.class,
+                () ->
+                        TerminalRunner.runUntil(
+                                saved,
+                                () ->
+                                        limit.loadWithinLimit(
+                                                never::join, () -> saved.complete(true))));
+        never.complete(true);
     }
 
     @Test

@@ -25,8 +25,8 @@ public final class StreamLoops {
     private StreamLoops() {}
 
     /// Returns true if a collection is known to be immutable and to iterate like its stream.
-    public static boolean supports(@Nullable Collection<?> source) {
-        var type = source == null ? null : source.getClass();
+    public static boolean supports(Collection<?> source) {
+        var type = source.getClass();
         return type == LIST
                 || type == SHORT_LIST
                 || type == CompactSet.class

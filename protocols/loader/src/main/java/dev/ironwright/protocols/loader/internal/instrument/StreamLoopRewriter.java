@@ -5,6 +5,7 @@ import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
@@ -16,7 +17,9 @@ import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.NopInstruction;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -29,6 +32,9 @@ final class StreamLoopRewriter {
     private final ClassModel type;
     private final StreamMethodInliner inliner;
     private int loopCount;
+
+    /// The deleted calls of `stream()` in the current method, by their positions.
+    private final Map<Integer, InvokeInstruction> deletedSources = new HashMap<>();
 
     private StreamLoopRewriter(ClassModel type, Function<String, Optional<ClassModel>> classes) {
         this.type = type;
@@ -79,7 +85,7 @@ final class StreamLoopRewriter {
                         method,
                         (copy, part) -> {
                             if (part instanceof CodeModel) {
-                                copy.withCode(code::forEach);
+                                copy.withCode(body -> write(code, body));
                             } else {
                                 copy.with(part);
                             }
@@ -90,13 +96,30 @@ final class StreamLoopRewriter {
         out.with(element);
     }
 
+    private void write(List<CodeElement> code, CodeBuilder out) {
+        for (int i = 0; i < code.size(); i++) {
+            var source = deletedSources.get(i);
+            if (source != null) {
+                // A null collection must still fail here, with the JVM's message.
+                var isPresent = out.newLabel();
+                out.dup().ifnonnull(isPresent).dup().with(source).pop().labelBinding(isPresent);
+            }
+            out.with(code.get(i));
+        }
+    }
+
     private List<CodeElement> withInlinedCalls(CodeAttribute original) {
         var code = new ArrayList<CodeElement>();
+        LineNumber line = null;
         for (var element : original) {
-            if (element instanceof InvokeInstruction call) {
-                code.addAll(inliner.inline(call, original.maxLocals()).orElse(List.of(call)));
-            } else {
-                code.add(element);
+            line = element instanceof LineNumber number ? number : line;
+            var body =
+                    element instanceof InvokeInstruction call
+                            ? inliner.inline(call, original.maxLocals())
+                            : Optional.<List<CodeElement>>empty();
+            code.addAll(body.orElse(List.of(element)));
+            if (body.isPresent() && line != null) {
+                code.add(line);
             }
         }
         return code;
@@ -105,6 +128,7 @@ final class StreamLoopRewriter {
     /// Adds the loops of a method to the class, and returns true if there are any.
     private boolean replacePipelines(List<CodeElement> code, ClassBuilder out) {
         int earlierLoopCount = loopCount;
+        deletedSources.clear();
         for (int i = 0; i < code.size(); i++) {
             StreamPipeline.startingAt(code, i).ifPresent(pipeline -> replace(pipeline, code, out));
         }
@@ -133,6 +157,9 @@ final class StreamLoopRewriter {
                         ? out.constantPool().interfaceMethodRefEntry(owner, name, loopType)
                         : out.constantPool().methodRefEntry(owner, name, loopType);
         pipeline.indexes().forEach(index -> code.set(index, NopInstruction.of()));
+        if (!pipeline.isRange()) {
+            deletedSources.put(pipeline.indexes().getFirst(), pipeline.calls().getFirst());
+        }
         code.set(last, InvokeInstruction.of(Opcode.INVOKESTATIC, loop));
     }
 }

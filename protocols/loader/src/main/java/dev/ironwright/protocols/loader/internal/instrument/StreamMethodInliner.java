@@ -21,6 +21,7 @@ import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.classfile.instruction.StackInstruction;
@@ -134,6 +135,9 @@ record StreamMethodInliner(ClassModel caller, Function<String, Optional<ClassMod
                                 field.owner().asSymbol(),
                                 field.name().stringValue(),
                                 field.typeSymbol()));
+            } else if (element instanceof LineNumber
+                    && !API_RECORDS.contains(call.owner().asInternalName())) {
+                body.add(element);
             } else if (element instanceof Instruction && !(element instanceof ReturnInstruction)) {
                 body.add(element);
             }

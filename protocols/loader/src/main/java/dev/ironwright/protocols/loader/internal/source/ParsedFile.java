@@ -30,18 +30,18 @@ import java.util.stream.Stream;
 public record ParsedFile(
         SourceFile file, CompilationUnit compilationUnit, List<Problem> parseProblems) {
 
-    /// Caches parsed files, because an edit or variant leaves most of them unchanged. The
-    /// trees are never modified.
-    private static final Cache<SourceFile, ParsedFile> PARSE_CACHE =
+    /// The latest version of each file, because an edit or variant leaves most of them unchanged.
+    /// The trees are never modified.
+    private static final Cache<String, ParsedFile> PARSE_CACHE =
             CacheBuilder.newBuilder().maximumSize(64).softValues().build();
 
     public static ParsedFile of(SourceFile file) {
-        var cachedFile = PARSE_CACHE.getIfPresent(file);
-        if (cachedFile != null) {
+        var cachedFile = PARSE_CACHE.getIfPresent(file.name());
+        if (cachedFile != null && cachedFile.file.equals(file)) {
             return cachedFile;
         }
         var parsedFile = parse(file);
-        PARSE_CACHE.put(file, parsedFile);
+        PARSE_CACHE.put(file.name(), parsedFile);
         return parsedFile;
     }
 

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -159,7 +160,7 @@ class OptimizedCodeTest {
 
     /// Returns the calls of the function, followed by the result and its class, or the exception's.
     private static List<Object> run(
-            ClassLoader loader, int index, Collection<Integer> source, int n)
+            ClassLoader loader, int index, Collection<Integer> source, int n, List<Integer> lines)
             throws ReflectiveOperationException {
         var log = new ArrayList<Object>();
         UnaryOperator<Integer> function =
@@ -189,6 +190,10 @@ class OptimizedCodeTest {
                             result instanceof List<?> list && list.contains(null)));
         } catch (InvocationTargetException e) {
             log.add(e.getCause().getClass());
+            var frames = Stream.of(e.getCause().getStackTrace());
+            frames.filter(it -> it.getClassName().startsWith("Code"))
+                    .findFirst()
+                    .ifPresent(frame -> lines.add(frame.getLineNumber()));
         }
         return log;
     }
@@ -208,10 +213,15 @@ class OptimizedCodeTest {
                             withNull,
                             null)) {
                 int n = random.nextInt(5);
+                var lines = new ArrayList<Integer>();
+                var description = EXPRESSIONS.get(i % PIPELINES) + " of " + source;
                 assertEquals(
-                        run(plain, i % PIPELINES, source, n),
-                        run(optimized, i % PIPELINES, source, n),
-                        EXPRESSIONS.get(i % PIPELINES) + " of " + source);
+                        run(plain, i % PIPELINES, source, n, lines),
+                        run(optimized, i % PIPELINES, source, n, lines),
+                        description);
+                assertTrue(
+                        Set.copyOf(lines).size() <= 1,
+                        description + " throws in the lines " + lines);
             }
         }
         assertEquals(0, loopCount(plain));
