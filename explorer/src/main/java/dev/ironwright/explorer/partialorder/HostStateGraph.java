@@ -1,14 +1,18 @@
 package dev.ironwright.explorer.partialorder;
 
 import dev.ironwright.explorer.equivalence.StateEquivalence;
+import dev.ironwright.explorer.internal.graph.TarjanSccFinder;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /// The local state graph of one host, used by partial-order reduction to predict the host's
 /// future steps.
@@ -56,13 +60,27 @@ final class HostStateGraph {
                 effectiveStepsByState[stateId].set(outcomesEntry.getKey());
             }
         }
-        var sccs = new StronglyConnectedComponents(hostStates.size(), this::forEachSuccessor);
-        sccByState = sccs.componentByNode();
-        reachableByScc = new ReachableSets[sccs.componentCount()];
-        for (int sccIndex = 0; sccIndex < reachableByScc.length; sccIndex++) {
-            reachableByScc[sccIndex] =
-                    reachableFrom(sccIndex, sccs.nodesOf(sccIndex), enabledStepsByState);
+        var sccs = findSccs();
+        sccByState = new int[hostStates.size()];
+        reachableByScc = new ReachableSets[sccs.size()];
+        for (int scc = 0; scc < sccs.size(); scc++) {
+            for (int stateId : sccs.get(scc)) {
+                sccByState[stateId] = scc;
+            }
+            reachableByScc[scc] = reachableFrom(scc, sccs.get(scc), enabledStepsByState);
         }
+    }
+
+    /// Returns the states of each strongly connected component, successors first.
+    private List<int[]> findSccs() {
+        var onePartition = new int[hostStates.size()];
+        Arrays.fill(onePartition, 1);
+        var allStates = IntStream.range(0, hostStates.size()).toArray();
+        var sccs = new ArrayList<int[]>();
+        var finder = new TarjanSccFinder(this::forEachSuccessor, onePartition);
+        finder.visitComponents(
+                allStates, (states, from, to) -> sccs.add(Arrays.copyOfRange(states, from, to)));
+        return sccs;
     }
 
     private void forEachSuccessor(int stateId, IntConsumer visitor) {

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
+import dev.ironwright.explorer.internal.graph.TarjanSccFinder;
+
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -33,7 +35,7 @@ final class FairSccFinder {
         this.fairnessConditions = fairnessConditions;
         partitionByState = new int[stateCount];
         fairComponentByState = new int[stateCount];
-        sccFinder = new TarjanSccFinder(successorBuffer, partitionByState);
+        sccFinder = new TarjanSccFinder(successorBuffer::forEachSuccessor, partitionByState);
     }
 
     /// Returns, for each state, the one-based number of its fair component, or 0 if it is in

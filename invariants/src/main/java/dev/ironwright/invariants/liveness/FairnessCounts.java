@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.liveness;
 
-import dev.ironwright.invariants.liveness.TarjanSccFinder.IntStack;
+import dev.ironwright.explorer.internal.graph.IntStack;
 
 import java.util.Arrays;
 

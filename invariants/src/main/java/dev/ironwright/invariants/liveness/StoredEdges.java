@@ -2,6 +2,7 @@ package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.ids.AppendOnlyArray;
+import dev.ironwright.explorer.internal.graph.IntStack;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Fairness;
@@ -53,7 +54,7 @@ final class StoredEdges {
     int[] edgesOf(int stateIndex) {
         var edges = edgesByState.getAcquire(stateIndex);
         if (edges == null) {
-            var pairs = new TarjanSccFinder.IntStack();
+            var pairs = new IntStack();
             evaluate(
                     stateIndex,
                     (event, target) -> {

@@ -1,14 +1,21 @@
-package dev.ironwright.invariants.liveness;
+package dev.ironwright.explorer.internal.graph;
 
-import java.util.Arrays;
+import java.util.function.IntConsumer;
 
 /// Computes strongly connected components with an iterative version of Tarjan's algorithm. The
 /// caller partitions the states, and edges between partitions are ignored. Not thread-safe.
-final class TarjanSccFinder {
+public final class TarjanSccFinder {
+
+    /// The edges of a graph whose states are numbered from 0.
+    @FunctionalInterface
+    public interface Graph {
+        /// Passes each successor of a state to the consumer, which ignores negative indices.
+        void forEachSuccessor(int stateIndex, IntConsumer consumer);
+    }
 
     /// Receives each strongly connected component.
     @FunctionalInterface
-    interface ComponentVisitor {
+    public interface ComponentVisitor {
 
         /// Receives one component.
         ///
@@ -17,7 +24,7 @@ final class TarjanSccFinder {
         void visitComponent(int[] memberStates, int fromIndex, int toIndex);
     }
 
-    private final SuccessorBuffer successorBuffer;
+    private final Graph graph;
     private final int[] partitionByState;
     private final int[] visitOrder;
     private final int[] lowLink;
@@ -27,18 +34,18 @@ final class TarjanSccFinder {
     private int visitCount;
 
     /// @param partitionByState the partition of each state; 0 for states to ignore
-    TarjanSccFinder(SuccessorBuffer successorBuffer, int[] partitionByState) {
-        this.successorBuffer = successorBuffer;
+    public TarjanSccFinder(Graph graph, int[] partitionByState) {
+        this.graph = graph;
         this.partitionByState = partitionByState;
         visitOrder = new int[partitionByState.length];
         lowLink = new int[partitionByState.length];
     }
 
-    /// Visits the components of a group of states.
+    /// Visits the components of a group of states, each after all those that it can reach.
     ///
     /// @param stateIndices the states of one partition, none of which has been visited since
     ///   [#markUnvisited]
-    void visitComponents(int[] stateIndices, ComponentVisitor visitor) {
+    public void visitComponents(int[] stateIndices, ComponentVisitor visitor) {
         int partitionId = stateIndices.length == 0 ? 0 : partitionByState[stateIndices[0]];
         for (int stateIndex : stateIndices) {
             if (visitOrder[stateIndex] == 0 && partitionByState[stateIndex] == partitionId) {
@@ -48,7 +55,7 @@ final class TarjanSccFinder {
     }
 
     /// Marks a state as unvisited, so that it can be visited in another partition.
-    void markUnvisited(int stateIndex) {
+    public void markUnvisited(int stateIndex) {
         visitOrder[stateIndex] = 0;
     }
 
@@ -72,15 +79,15 @@ final class TarjanSccFinder {
         dfsFrames.push(tarjanStack.size());
         dfsFrames.push(pendingSuccessors.size());
         tarjanStack.push(stateIndex);
-        int successorCount = successorBuffer.loadSuccessors(stateIndex);
-        for (int i = 0; i < successorCount; i++) {
-            int targetIndex = successorBuffer.targetIndex(i);
-            if (targetIndex >= 0
-                    && targetIndex != stateIndex
-                    && partitionByState[targetIndex] == partitionByState[stateIndex]) {
-                pendingSuccessors.push(targetIndex);
-            }
-        }
+        graph.forEachSuccessor(
+                stateIndex,
+                targetIndex -> {
+                    if (targetIndex >= 0
+                            && targetIndex != stateIndex
+                            && partitionByState[targetIndex] == partitionByState[stateIndex]) {
+                        pendingSuccessors.push(targetIndex);
+                    }
+                });
     }
 
     private void followEdge(int stateIndex, int targetIndex) {
@@ -104,45 +111,6 @@ final class TarjanSccFinder {
         if (dfsFrames.size() > 0) {
             int parentIndex = tarjanStack.get(dfsFrames.peek(1));
             lowLink[parentIndex] = Math.min(lowLink[parentIndex], lowLink[stateIndex]);
-        }
-    }
-
-    /// A growable stack of `int` values.
-    static final class IntStack {
-
-        private int[] elements = new int[64];
-        private int size;
-
-        void push(int value) {
-            if (size == elements.length) {
-                elements = Arrays.copyOf(elements, 2 * size);
-            }
-            elements[size++] = value;
-        }
-
-        int pop() {
-            return elements[--size];
-        }
-
-        /// Returns the value at the given distance from the top.
-        int peek(int distanceFromTop) {
-            return elements[size - 1 - distanceFromTop];
-        }
-
-        int get(int index) {
-            return elements[index];
-        }
-
-        void truncate(int newSize) {
-            size = newSize;
-        }
-
-        int size() {
-            return size;
-        }
-
-        int[] backingArray() {
-            return elements;
         }
     }
 }
