@@ -1,11 +1,14 @@
 package dev.ironwright.invariants.conform;
 
+import com.google.common.base.Joiner;
+import com.google.common.collect.Maps;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.internal.FileNames;
+import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
@@ -192,12 +196,44 @@ public final class StepLogs implements Closeable {
         return boundSettings;
     }
 
+    /// The instance that logs are checked against.
+    ///
+    /// @param assumption a sentence that names the hosts that were omitted for lack of a log
+    public record LoggedInstance(Instance instance, Optional<String> assumption) {}
+
+    /// Applies the bounds in the logs to an instance, and infers the missing numbers of hosts.
+    ///
+    /// @param fixedSettings the user's settings, which take precedence over both
+    public LoggedInstance instantiate(Instance configured, Map<String, String> fixedSettings) {
+        var model = configured.model();
+        var network = Optional.of(configured.setup().network());
+        var settings =
+                new LinkedHashMap<>(
+                        Maps.transformValues(
+                                model.bounds().values(configured.bounds()), BoundsType::setting));
+        var known = new LinkedHashMap<>(model.bounds().withAddedParameters(boundSettings()));
+        known.keySet().retainAll(settings.keySet());
+        known.putAll(fixedSettings);
+        settings.putAll(known);
+        var expectedHosts = model.within(settings, network).hosts();
+        var counts = inferHostCountBounds(model, settings, known.keySet());
+        settings.putAll(counts);
+        var instance = model.within(settings, network);
+        var omitted = expectedHosts.stream().filter(it -> instance.indexOf(it) < 0).toList();
+        var list = Joiner.on(", ");
+        var assumption =
+                "There is no log of %s, so the check assumed %s."
+                        .formatted(list.join(omitted), list.join(counts.entrySet()));
+        return new LoggedInstance(
+                instance, omitted.isEmpty() ? Optional.empty() : Optional.of(assumption));
+    }
+
     /// Infers the bounds that set the numbers of hosts and are missing from the logs. For
     /// each role, selects a bound that yields as many hosts as have written a log.
     ///
     /// @param knownSettings the settings so far
-    public Map<String, String> inferHostCountBounds(
-            Model model, Map<String, String> knownSettings) {
+    private Map<String, String> inferHostCountBounds(
+            Model model, Map<String, String> knownSettings, Set<String> fixedBounds) {
         var hostCountBounds = new LinkedHashMap<String, String>();
         for (var roleAndCount : hostCountsByRole().entrySet()) {
             var boundSettings = new LinkedHashMap<>(knownSettings);
@@ -208,8 +244,9 @@ public final class StepLogs implements Closeable {
             }
             for (var bound : model.bounds().bounds()) {
                 var candidateSettings = new LinkedHashMap<>(boundSettings);
-                if (candidateSettings.putIfAbsent(bound.name(), "" + roleAndCount.getValue())
-                                == null
+                candidateSettings.put(bound.name(), "" + roleAndCount.getValue());
+                if (!fixedBounds.contains(bound.name())
+                        && !hostCountBounds.containsKey(bound.name())
                         && countHostsOfRole(model, candidateSettings, roleAndCount.getKey())
                                 == roleAndCount.getValue()) {
                     hostCountBounds.put(bound.name(), "" + roleAndCount.getValue());

@@ -41,7 +41,11 @@ final class StepLogFollower implements AutoCloseable {
     private Optional<ConformanceResult> mismatch = Optional.empty();
     private Optional<Exception> failure = Optional.empty();
 
-    private record ReplaySession(StepLogs stepLogs, Instance instance, LogReplayer replayer) {}
+    private record ReplaySession(
+            StepLogs stepLogs,
+            Instance instance,
+            LogReplayer replayer,
+            Optional<String> assumption) {}
 
     /// @param configuredInstance the model with the bounds that determine the number of hosts
     /// @param stepLogFolder the folder of the servers' step logs
@@ -128,20 +132,24 @@ final class StepLogFollower implements AutoCloseable {
         if (stepLogs.isEmpty()) {
             return Optional.empty();
         }
-        var boundValues = loadedModel.model().bounds().values(configuredInstance.bounds());
-        var settings = new HashMap<>(Maps.transformValues(boundValues, BoundsType::setting));
+        // A bound that the user has changed is kept, unless the logs record it.
+        var bounds = loadedModel.model().bounds();
+        var changed = new HashMap<>(bounds.values(configuredInstance.bounds()));
+        bounds.bounds().forEach(it -> changed.remove(it.name(), it.parse(it.initial())));
+        changed.keySet()
+                .removeAll(bounds.withAddedParameters(stepLogs.get().boundSettings()).keySet());
         var logged =
-                loadedModel.model().bounds().withAddedParameters(stepLogs.get().boundSettings());
-        settings.putAll(logged);
-        if (!configuredInstance.hosts().containsAll(stepLogs.get().hosts())) {
-            settings.putAll(stepLogs.get().inferHostCountBounds(loadedModel.model(), logged));
-        }
-        var network = Optional.of(configuredInstance.setup().network());
-        var instance = loadedModel.model().within(settings, network);
-        var replayer = stepLogs.get().createLiveReplayer(instance, RETENTION_LIMITS);
+                stepLogs.get()
+                        .instantiate(
+                                configuredInstance,
+                                Maps.transformValues(changed, BoundsType::setting));
+        var replayer = stepLogs.get().createLiveReplayer(logged.instance(), RETENTION_LIMITS);
         return Optional.of(
                 new ReplaySession(
-                        stepLogs.get(), replayer.recentSteps().instanceWithClients(), replayer));
+                        stepLogs.get(),
+                        replayer.recentSteps().instanceWithClients(),
+                        replayer,
+                        logged.assumption()));
     }
 
     /// Returns the progress of checking, or empty until every server has started.
@@ -160,6 +168,7 @@ final class StepLogFollower implements AutoCloseable {
                             () -> new ConformanceResult.Conforms(it.replayer.coverage()));
             var checkedCounts = result.coverage();
             var caveats = new ArrayList<>(checkedCounts.caveats());
+            it.assumption.ifPresent(caveats::addFirst);
             var qualifications = result.qualifications();
             if (!qualifications.isEmpty()) {
                 caveats.addFirst(qualifications.strip());

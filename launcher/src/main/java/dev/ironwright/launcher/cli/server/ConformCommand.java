@@ -26,7 +26,6 @@ import dev.ironwright.launcher.cli.trace.TraceDestination;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.ConformanceJson;
 import dev.ironwright.launcher.json.Json;
-import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.loader.LoadException;
@@ -40,11 +39,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// The `conform` command, which validates the step logs of running servers against their model.
 public final class ConformCommand implements Command {
@@ -220,41 +216,11 @@ public final class ConformCommand implements Command {
                             .extend(compiledModel, appSourceFile, cacheFolder);
         }
 
-        var loadedModel = modelChoice.load(compiledModel);
-        var boundSettings =
-                new LinkedHashMap<>(
-                        compiledModel.model().bounds().withAddedParameters(logs.boundSettings()));
-        boundSettings.putAll(modelChoice.boundSettings());
-        var hostCountSettings =
-                logs.inferHostCountBounds(loadedModel.compiledModel().model(), boundSettings);
-        if (hostCountSettings.isEmpty()) {
-            return loadedModel;
-        }
-        boundSettings.putAll(hostCountSettings);
-        var resizedModel =
-                new ModelChoice(
-                                modelChoice.modelName(),
-                                boundSettings,
-                                Map.of(),
-                                List.of(),
-                                modelChoice.networkOverride(),
-                                modelChoice.classPath())
-                        .load(compiledModel);
-        var droppedHosts =
-                loadedModel.instance().hosts().stream()
-                        .filter(it -> resizedModel.instance().indexOf(it) < 0)
-                        .map(HostId::toString)
-                        .collect(Collectors.joining(", "));
-        if (!droppedHosts.isEmpty()) {
-            assumptions.add(
-                    " There is no log of %s, so the check assumed %s."
-                            .formatted(
-                                    droppedHosts,
-                                    hostCountSettings.entrySet().stream()
-                                            .map(Object::toString)
-                                            .collect(Collectors.joining(", "))));
-        }
-        return resizedModel;
+        var logged =
+                logs.instantiate(
+                        modelChoice.load(compiledModel).instance(), modelChoice.boundSettings());
+        logged.assumption().ifPresent(it -> assumptions.add(" " + it));
+        return new LoadedModel(modelChoice.modelName(), compiledModel, logged.instance());
     }
 
     private static ExitCode exitCode(ConformanceResult conformanceResult) {
