@@ -1,13 +1,12 @@
 package dev.ironwright.explorer.analysis;
 
-import com.google.common.collect.Multimap;
 import com.google.common.collect.Sets;
-import com.google.common.collect.Table;
 
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.internal.collect.ValueOrder;
+import dev.ironwright.protocols.internal.shape.ValueShape;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,6 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 
@@ -70,18 +68,17 @@ public final class UnknownHosts {
     }
 
     private void addContents(Object value) {
+        var shape = ValueShape.of(value);
         switch (value) {
             case HostId id -> hostIds.add(id);
             case Record _ -> addFields(value);
-            case Optional<?> optional -> optional.ifPresent(this::add);
-            case Collection<?> elements -> elements.forEach(this::add);
-            case Map<?, ?> map -> map.entrySet().forEach(this::addContents);
+            case Object _ when shape != ValueShape.ATOM -> shape.children(value).forEach(this::add);
+            case Collection<?> queue -> queue.forEach(this::add);
             case Map.Entry<?, ?> entry -> {
                 add(entry.getKey());
                 add(entry.getValue());
             }
-            case Multimap<?, ?> multimap -> add(multimap.asMap());
-            case Table<?, ?, ?> table -> add(table.rowMap());
+
             default -> {
                 if (!ModelClassIndex.isKnownLibrary(value.getClass().getName())) {
                     addFields(value);

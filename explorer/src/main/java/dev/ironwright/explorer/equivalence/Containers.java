@@ -2,7 +2,6 @@ package dev.ironwright.explorer.equivalence;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Multimap;
-import com.google.common.collect.SortedMultiset;
 import com.google.common.collect.Table;
 import com.google.common.reflect.TypeToken;
 
@@ -12,6 +11,7 @@ import dev.ironwright.protocols.internal.collect.CompactMap;
 import dev.ironwright.protocols.internal.collect.CompactSet;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
+import dev.ironwright.protocols.internal.shape.ValueShape;
 
 import org.jspecify.annotations.Nullable;
 
@@ -90,14 +90,7 @@ final class Containers {
 
     /// Returns the comparator of a sorted container, or null if it has none or a natural one.
     static @Nullable Comparator<?> comparator(Object container) {
-        Comparator<?> comparator =
-                switch (container) {
-                    case SortedSet<?> set -> set.comparator();
-                    case SortedMap<?, ?> map -> map.comparator();
-                    case SortedMultiset<?> bag -> bag.comparator();
-                    default -> null;
-                };
-        return comparator == null || NaturalComparators.isNatural(comparator) ? null : comparator;
+        return ValueShape.hasCustomOrder(container) ? ValueShape.comparatorOf(container) : null;
     }
 
     /// Returns true if two classes implement the same public container types.

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedMultiset;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.ImmutableTable;
 import com.google.common.collect.SetMultimap;
@@ -57,6 +58,7 @@ final class DeclaredContainers {
                     new Factory<>(ImmutableSet.class, ImmutableSet::copyOf),
                     new Factory<>(ImmutableSortedSet.class, ImmutableSortedSet::copyOf),
                     new Factory<>(ImmutableMultiset.class, ImmutableMultiset::copyOf),
+                    new Factory<>(ImmutableSortedMultiset.class, ImmutableSortedMultiset::copyOf),
                     new Factory<>(TreePVector.class, TreePVector::from),
                     new Factory<>(ConsPStack.class, ConsPStack::from),
                     new Factory<>(MapPSet.class, HashTreePSet::from),

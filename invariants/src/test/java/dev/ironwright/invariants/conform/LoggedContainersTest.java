@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableBiMap;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.ImmutableSortedMultiset;
 import com.google.common.collect.ImmutableTable;
 import com.google.common.reflect.TypeToken;
 import com.google.gson.JsonParser;
@@ -28,6 +29,7 @@ class LoggedContainersTest {
             ImmutableSetMultimap<String, Integer> sets,
             ImmutableTable<String, Integer, Long> table,
             ImmutableMultiset<Integer> bag,
+            ImmutableSortedMultiset<Integer> sorted,
             ImmutableBiMap<String, Integer> pairs) {}
 
     record Persistent(
@@ -45,10 +47,11 @@ class LoggedContainersTest {
                         ImmutableSetMultimap.of("a", 2),
                         ImmutableTable.of("a", 1, 2L),
                         ImmutableMultiset.of(3, 3),
+                        ImmutableSortedMultiset.of(5, 6),
                         ImmutableBiMap.of("a", 4)),
                 """
                 {"lists": [["a", [1, 1]]], "sets": [["a", [2]]], "table": [["a", [[1, 2]]]],
-                 "bag": [3, 3], "pairs": [["a", 4]]}
+                 "bag": [3, 3], "sorted": [6, 5], "pairs": [["a", 4]]}
                 """);
     }
 

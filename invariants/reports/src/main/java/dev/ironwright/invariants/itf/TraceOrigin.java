@@ -65,9 +65,4 @@ public record TraceOrigin(
                 ? modelName.substring(0, modelName.length() - suffix.length())
                 : modelName;
     }
-
-    /// Returns the model's command-line name, including its variant.
-    public String modelNameWithVariant() {
-        return variantName.map(name -> modelName + ":" + name).orElse(modelName);
-    }
 }

@@ -4,6 +4,7 @@ import dev.ironwright.protocols.generator.cells.Comparison;
 import dev.ironwright.protocols.generator.compile.Compiled;
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.compile.MemoryLoader;
+import dev.ironwright.protocols.generator.source.Ungeneratable;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Cell;
 import dev.ironwright.protocols.model.Instance;
@@ -106,8 +107,13 @@ public sealed interface Conformance {
         for (var checkedInstance : checkedInstances) {
             var comparison =
                     new Comparison(project.conformanceTarget(loader), checkedInstance.instance());
-            comparison.compareStarts();
-            checkedInstance.cells().forEach(comparison::compare);
+            try {
+                comparison.compareStarts();
+                checkedInstance.cells().forEach(comparison::compare);
+            } catch (Ungeneratable e) {
+                throw new GenerationException(
+                        e.getMessage() + " (model " + loadedModel.name() + ")", e);
+            }
             var instanceResult = of(comparison).after(totalCounts);
             if (!(instanceResult instanceof Same passingResult)) {
                 return instanceResult;

@@ -3,6 +3,7 @@ package dev.ironwright.protocols.generator;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 
+import dev.ironwright.protocols.generator.cells.SortOrders;
 import dev.ironwright.protocols.generator.compile.Compiled;
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.parts.Project;
@@ -64,6 +65,7 @@ public final class Generator {
         try {
             var instance = model.within(Map.of(), Optional.empty());
             RoleCollector.rejectSharedState(modelName, instance);
+            SortOrders.requireNaturalInitially(instance);
             var modelSource =
                     ModelSource.read(
                             model, sourceFiles.stream().map(Generator::withoutFolder).toList());

@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.generator.source.Ungeneratable;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Cell;
 import dev.ironwright.protocols.model.Instance;
@@ -88,6 +89,8 @@ public final class Comparison {
             var expectedResult = toResult(host, outcome, List.of());
             compareResults(
                     caseDescription, expectedResult, runner.initialStates(host, role.state()));
+        } catch (Ungeneratable e) {
+            throw e;
         } catch (RuntimeException e) {
             recordMismatch(
                     caseDescription,
@@ -117,6 +120,8 @@ public final class Comparison {
             if (testCase.action() instanceof ReadInbox<?, ?> inboxAction) {
                 compareWithIrrelevantMessages(testCase, inboxAction, expectedResult);
             }
+        } catch (Ungeneratable e) {
+            throw e;
         } catch (RuntimeException e) {
             recordMismatch(
                     caseDescription, "an outcome", "cannot be compared: " + failureMessage(e));

@@ -1,64 +1,21 @@
 package dev.ironwright.protocols.generator.cells;
 
-import com.google.common.collect.BiMap;
-import com.google.common.collect.ImmutableBiMap;
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableListMultimap;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.ImmutableSetMultimap;
-import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.ImmutableTable;
-import com.google.common.collect.Multimap;
-import com.google.common.collect.Multiset;
-import com.google.common.collect.SetMultimap;
-import com.google.common.collect.Table;
 
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.generator.source.SupportTypes;
+import dev.ironwright.protocols.internal.shape.ValueShape;
 import dev.ironwright.protocols.model.Records;
 
 import org.jspecify.annotations.Nullable;
-import org.pcollections.AmortizedPQueue;
-import org.pcollections.ConsPStack;
-import org.pcollections.HashPMap;
-import org.pcollections.HashTreePBag;
-import org.pcollections.HashTreePMap;
-import org.pcollections.HashTreePSet;
-import org.pcollections.OrderedPMap;
-import org.pcollections.OrderedPSet;
-import org.pcollections.PBag;
-import org.pcollections.PCollection;
-import org.pcollections.PMap;
-import org.pcollections.PQueue;
-import org.pcollections.PSet;
-import org.pcollections.PSortedMap;
-import org.pcollections.PSortedSet;
-import org.pcollections.PStack;
-import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
-import org.pcollections.TreePVector;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// Converts model values to instances of the corresponding generated classes.
 final class ValueTranslator {
@@ -79,22 +36,13 @@ final class ValueTranslator {
     @Nullable Object translate(@Nullable Object value) {
         return switch (value) {
             case null -> null;
-            case Optional<?> optional -> optional.map(this::translateNonNull);
-            case PCollection<?> collection -> translatePersistent(collection);
-            case PMap<?, ?> map -> translatePersistent(map);
-            case Multimap<?, ?> multimap -> translateMultimap(multimap);
-            case Table<?, ?, ?> table -> translateTable(table);
-            case Multiset<?> multiset -> ImmutableMultiset.copyOf(translateElements(multiset));
-            case BiMap<?, ?> map -> ImmutableBiMap.copyOf(translateEntries(map.entrySet()));
-            case List<?> list -> translateList(list);
-            case SortedSet<?> set -> translateSorted(set);
-            case Set<?> set -> translateSet(set);
-            case SortedMap<?, ?> map -> translateSorted(map);
-            case Map<?, ?> map -> translateMap(map);
             case Enum<?> constant -> translateEnum(constant);
             case Record record ->
                     translatedRecords.computeIfAbsent(record, _ -> translateRecord(record));
-            default -> requireJdkValue(value);
+            default ->
+                    ValueShape.of(value) == ValueShape.ATOM
+                            ? requireJdkValue(value)
+                            : translateContainer(value);
         };
     }
 
@@ -158,104 +106,11 @@ final class ValueTranslator {
         return value;
     }
 
-    private List<Object> translateElements(Collection<?> elements) {
-        return elements.stream().map(this::translateNonNull).toList();
-    }
-
-    private List<Map.Entry<Object, Object>> translateEntries(
-            Collection<? extends Map.Entry<?, ?>> entries) {
-        return entries.stream()
-                .map(entry ->
-                        Map.entry(
-                                translateNonNull(entry.getKey()),
-                                translateNonNull(entry.getValue())))
-                .toList();
-    }
-
-    private Object translatePersistent(PCollection<?> collection) {
-        var elements = translateElements(collection);
-        return switch (collection) {
-            case PStack<?> _ -> ConsPStack.from(elements);
-            case PQueue<?> _ -> AmortizedPQueue.empty().plusAll(elements);
-            case PBag<?> _ -> HashTreePBag.from(elements);
-            case OrderedPSet<?> _ -> OrderedPSet.from(elements);
-            case PSortedSet<?> _ -> TreePSet.fromSortedSet(new TreeSet<>(elements));
-            case PSet<?> _ -> HashTreePSet.from(elements);
-            default -> TreePVector.from(elements);
-        };
-    }
-
-    private Object translatePersistent(PMap<?, ?> map) {
-        var entries = ImmutableMap.copyOf(translateEntries(map.entrySet()));
-        return switch (map) {
-            case OrderedPMap<?, ?> _ -> OrderedPMap.from(entries);
-            case PSortedMap<?, ?> _ -> TreePMap.fromSortedMap(new TreeMap<>(entries));
-            case HashPMap<?, ?> _ -> HashTreePMap.from(entries);
-            default -> translateMap(map);
-        };
-    }
-
-    private Object translateMultimap(Multimap<?, ?> multimap) {
-        var entries = translateEntries(multimap.entries());
-        return multimap instanceof SetMultimap
-                ? ImmutableSetMultimap.copyOf(entries)
-                : ImmutableListMultimap.copyOf(entries);
-    }
-
-    private Object translateTable(Table<?, ?, ?> table) {
-        var builder = ImmutableTable.builder();
-        for (var cell : table.cellSet()) {
-            builder.put(
-                    translateNonNull(cell.getRowKey()),
-                    translateNonNull(cell.getColumnKey()),
-                    translateNonNull(cell.getValue()));
-        }
-        return builder.buildOrThrow();
-    }
-
-    private Object translateList(List<?> list) {
-        var translatedElements = new ArrayList<@Nullable Object>();
-        list.forEach(element -> translatedElements.add(translate(element)));
-        return list instanceof ImmutableList
-                ? ImmutableList.copyOf(requireNonNullElements(translatedElements))
-                : Collections.unmodifiableList(translatedElements);
-    }
-
-    private static List<Object> requireNonNullElements(List<@Nullable Object> values) {
-        return values.stream().map(element -> java.util.Objects.requireNonNull(element)).toList();
-    }
-
-    private Object translateSet(Set<?> set) {
-        var translatedElements = new LinkedHashSet<Object>();
-        set.forEach(element -> translatedElements.add(translateNonNull(element)));
-        return set instanceof ImmutableSet
-                ? ImmutableSet.copyOf(translatedElements)
-                : Collections.unmodifiableSet(translatedElements);
-    }
-
-    private Object translateSorted(SortedSet<?> set) {
-        var translatedElements = new TreeSet<Object>();
-        set.forEach(element -> translatedElements.add(translateNonNull(element)));
-        return set instanceof ImmutableSortedSet
-                ? ImmutableSortedSet.copyOfSorted(translatedElements)
-                : translatedElements;
-    }
-
-    private Object translateMap(Map<?, ?> map) {
-        var translatedEntries = new LinkedHashMap<Object, Object>();
-        map.forEach((key, value) ->
-                translatedEntries.put(translateNonNull(key), translateNonNull(value)));
-        return map instanceof ImmutableMap
-                ? ImmutableMap.copyOf(translatedEntries)
-                : Collections.unmodifiableMap(translatedEntries);
-    }
-
-    private Object translateSorted(SortedMap<?, ?> map) {
-        var translatedEntries = new TreeMap<Object, Object>();
-        map.forEach((key, value) ->
-                translatedEntries.put(translateNonNull(key), translateNonNull(value)));
-        return map instanceof ImmutableSortedMap
-                ? ImmutableSortedMap.copyOfSorted(translatedEntries)
-                : translatedEntries;
+    private Object translateContainer(Object container) {
+        SortOrders.requireNatural(container);
+        var shape = ValueShape.of(container);
+        var children = shape.children(container);
+        ValueShape.replaceAll(children, this::translateNonNull);
+        return shape.rebuild(container, children, null, ValueShape.Order.AS_GIVEN);
     }
 }

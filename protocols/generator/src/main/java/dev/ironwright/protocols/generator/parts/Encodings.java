@@ -1,9 +1,15 @@
 package dev.ironwright.protocols.generator.parts;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
+import dev.ironwright.protocols.internal.ImmutableTypes;
 
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -11,8 +17,17 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.SequencedCollection;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// Selects the binary encoding for a Java type.
@@ -41,6 +56,26 @@ final class Encodings {
     /// The maximum number of generic types in one type expression.
     private static final int MAX_GENERIC_TYPES = 32;
 
+    /// The declared types, other than a [LibraryContainer], that the codec can construct.
+    private static final Set<Class<?>> DECODABLE_CONTAINERS =
+            Set.of(
+                    Collection.class,
+                    SequencedCollection.class,
+                    List.class,
+                    ImmutableList.class,
+                    Set.class,
+                    SortedSet.class,
+                    NavigableSet.class,
+                    TreeSet.class,
+                    ImmutableSet.class,
+                    ImmutableSortedSet.class,
+                    Map.class,
+                    SortedMap.class,
+                    NavigableMap.class,
+                    TreeMap.class,
+                    ImmutableMap.class,
+                    ImmutableSortedMap.class);
+
     private Encodings() {}
 
     /// Returns the encoding of a type.
@@ -62,6 +97,11 @@ final class Encodings {
                     IntStream.range(0, rawType.getTypeParameters().length)
                             .mapToObj(i -> typeArgumentEncoding(type, i, componentName))
                             .toList());
+        }
+        if (ImmutableTypes.isContainer(rawType) && !DECODABLE_CONTAINERS.contains(rawType)) {
+            throw new Ungeneratable(
+                    "cannot serialize %s of type %s; declare it as a List, Set or Map"
+                            .formatted(componentName, rawType.getSimpleName()));
         }
         if (Collection.class.isAssignableFrom(rawType)) {
             return new Encoding.CollectionValue(

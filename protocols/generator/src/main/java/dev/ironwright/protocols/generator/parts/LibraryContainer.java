@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableBiMap;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.ImmutableSortedMultiset;
 import com.google.common.collect.ImmutableTable;
 
 import org.pcollections.ConsPStack;
@@ -33,6 +34,7 @@ record LibraryContainer(Class<?> implementation, EntryKind entryKind, String fac
                     guava(ImmutableListMultimap.class, EntryKind.MULTIMAP_ENTRY),
                     guava(ImmutableSetMultimap.class, EntryKind.MULTIMAP_ENTRY),
                     guava(ImmutableMultiset.class, EntryKind.ELEMENT),
+                    guava(ImmutableSortedMultiset.class, EntryKind.ELEMENT),
                     guava(ImmutableBiMap.class, EntryKind.MAP_ENTRY),
                     new LibraryContainer(
                             ImmutableTable.class,

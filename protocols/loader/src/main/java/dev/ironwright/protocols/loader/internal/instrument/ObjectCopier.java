@@ -1,14 +1,10 @@
 package dev.ironwright.protocols.loader.internal.instrument;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableMultiset;
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.reflect.TypeToken;
 
+import dev.ironwright.protocols.internal.ImmutableTypes;
 import dev.ironwright.protocols.internal.bytecode.StoredHashFields;
+import dev.ironwright.protocols.internal.shape.ValueShape;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +28,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -78,12 +73,9 @@ public final class ObjectCopier {
                                                                             .componentType()),
                                                             0));
                     case Object _ when isReloaded(value.getClass()) -> copyObject(value);
-                    case Optional<?> optional ->
-                            optional.isEmpty()
-                                    ? optional
-                                    : Optional.of(copyNonNull(optional.get()));
-                    case Collection<?> collection -> copyCollection(collection);
-                    case Map<?, ?> map -> copyMap(map);
+                    case Object _ when ValueShape.of(value) != ValueShape.ATOM ->
+                            copyContainer(value);
+                    case Collection<?> queue -> areAllShareable(queue) ? queue : copyAll(queue);
                     default -> proxyIfNeeded(value);
                 };
         copiesByOriginal.put(value, copy);
@@ -206,47 +198,26 @@ public final class ObjectCopier {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    private Object copyCollection(Collection<?> values) throws ReflectiveOperationException {
-        if (areAllShareable(values)) {
-            return values;
+    private Object copyContainer(Object container) throws ReflectiveOperationException {
+        var shape = ValueShape.of(container);
+        var children = shape.children(container);
+        if (areAllShareable(children)) {
+            return container;
         }
-        List copiedElements = copyAll(values);
-        return switch (values) {
-            case ImmutableList<?> _ -> ImmutableList.copyOf(copiedElements);
-            case ImmutableMultiset<?> _ -> ImmutableMultiset.copyOf(copiedElements);
-            case ImmutableSortedSet<?> sortedSet ->
-                    ImmutableSortedSet.copyOf(
-                            (Comparator) copyNonNull(sortedSet.comparator()), copiedElements);
-            case ImmutableSet<?> _ -> ImmutableSet.copyOf(copiedElements);
-            case EnumSet<?> _ -> EnumSet.copyOf(copiedElements);
-            case SortedSet<?> sortedSet -> {
-                var copy = new TreeSet((Comparator) copyNullable(sortedSet.comparator()));
-                copy.addAll(copiedElements);
-                yield copy;
-            }
-            case Set<?> _ -> new LinkedHashSet(copiedElements);
-            default -> copiedElements;
-        };
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private Object copyMap(Map<?, ?> map) throws ReflectiveOperationException {
-        if (areAllShareable(map.keySet()) && areAllShareable(map.values())) {
-            return map;
-        }
-        Map copiedMap =
-                map instanceof SortedMap<?, ?> sortedMap
-                        ? new TreeMap((Comparator) copyNullable(sortedMap.comparator()))
-                        : new LinkedHashMap();
-        for (var entry : map.entrySet()) {
-            copiedMap.put(copyNullable(entry.getKey()), copyNullable(entry.getValue()));
-        }
-        return switch (map) {
-            case ImmutableSortedMap<?, ?> _ ->
-                    ImmutableSortedMap.copyOfSorted((SortedMap) copiedMap);
-            case ImmutableMap<?, ?> _ -> ImmutableMap.copyOf(copiedMap);
-            case EnumMap<?, ?> _ -> new EnumMap(copiedMap);
-            default -> copiedMap;
+        var comparator = (Comparator<?>) copyNullable(ValueShape.comparatorOf(container));
+        var copy =
+                shape.rebuild(container, copyAll(children), comparator, ValueShape.Order.AS_GIVEN);
+        // Unlike a state, a test's object may hold mutable containers.
+        return switch (container) {
+            case Object _ when ImmutableTypes.isImmutableContainer(container.getClass()) -> copy;
+            case EnumSet<?> _ -> EnumSet.copyOf((Set) copy);
+            case EnumMap<?, ?> _ -> new EnumMap((Map) copy);
+            case SortedSet<?> _ -> new TreeSet((SortedSet) copy);
+            case SortedMap<?, ?> _ -> new TreeMap((SortedMap) copy);
+            case Set<?> _ -> new LinkedHashSet((Set) copy);
+            case Map<?, ?> _ -> new LinkedHashMap((Map) copy);
+            case List<?> _ -> new ArrayList((List) copy);
+            default -> copy;
         };
     }
 
