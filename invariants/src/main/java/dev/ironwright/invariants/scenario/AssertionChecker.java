@@ -80,6 +80,10 @@ final class AssertionChecker {
         var normalizedReasons = disabledReasons.stream().map(Spaces::normalize).toList();
         return expectedReason.isEmpty()
                         || normalizedReasons.contains(Spaces.normalize(expectedReason.get()))
+                        || RenamedReasons.currentWordings(
+                                        modelInstance.model().type(),
+                                        Spaces.normalize(expectedReason.get()))
+                                .anyMatch(normalizedReasons::contains)
                 ? Optional.empty()
                 : Optional.of(
                         "the step is disabled for a different reason: "
