@@ -16,9 +16,9 @@ interface Elections {
         @Override
         public Outcome<Server> step(Server self, Local at) {
             int term = self.term() + 1;
-            if (self.leads()) return skip("leads");
-            if (!bounds.mayStand(at.self(), term)) return skip("has no term to stand in");
-            return to(self.standing(at.self()))
+            if (self.leads()) return skip("is already the leader");
+            if (!bounds.mayCampaign(at.self(), term)) return skip("the bounds exclude this election");
+            return to(self.becomeCandidate(at.self()))
                     .broadcast(
                             at.peers(),
                             new RequestVote(term, self.log().size(), self.log().lastTerm()));
@@ -30,20 +30,20 @@ interface Elections {
     record GrantVote() implements Receive<Server, RequestVote> {
         @Override
         public Outcome<Server> step(Server self, Packet<RequestVote> in, Local at) {
-            var ask = in.message();
-            if (ask.term() < self.term()) return skip("has heard of a newer term");
-            var now = self.hearing(ask.term());
-            if (now.votedFor().isPresent()) return skip("has voted in this term");
-            if (isOutdated(ask, now.log())) {
-                return now.equals(self) ? skip("has the better log") : to(now);
+            var request = in.message();
+            if (request.term() < self.term()) return skip("the term is stale");
+            var updated = self.updateTerm(request.term());
+            if (updated.votedFor().isPresent()) return skip("has voted in this term");
+            if (isOutdated(request, updated.log())) {
+                return updated.equals(self) ? skip("its log is more up to date") : to(updated);
             }
-            return to(now.with(Server::votedFor, Optional.of(in.source())))
-                    .send(in.source(), new VoteGranted(now.term()));
+            return to(updated.with(Server::votedFor, Optional.of(in.source())))
+                    .send(in.source(), new VoteGranted(updated.term()));
         }
 
-        private static boolean isOutdated(RequestVote ask, Log log) {
-            return ask.lastTerm() < log.lastTerm()
-                    || ask.lastTerm() == log.lastTerm() && ask.lastIndex() < log.size();
+        private static boolean isOutdated(RequestVote request, Log log) {
+            return request.lastTerm() < log.lastTerm()
+                    || request.lastTerm() == log.lastTerm() && request.lastIndex() < log.size();
         }
     }
 
@@ -51,10 +51,10 @@ interface Elections {
     record BecomeLeader() implements ReadInbox<Server, VoteGranted> {
         @Override
         public Outcome<Server> step(Server self, Inbox<VoteGranted> in, Local at) {
-            if (self.part() != Part.CANDIDATE) return skip("is no candidate");
+            if (self.part() != Part.CANDIDATE) return skip("is not a candidate");
             int votes = in.sources(vote -> vote.term() == self.term()).size();
             if (!Raft.isMajority(votes, at)) return skip("no majority has voted for it");
-            return Replication.announcing(self.with(Server::part, Part.LEADER), at);
+            return Replication.replicate(self.with(Server::part, Part.LEADER), at);
         }
     }
 }

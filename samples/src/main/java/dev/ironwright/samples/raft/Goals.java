@@ -32,10 +32,10 @@ interface Goals {
 
     /// An entry that a leader had appended is not in its log any more: a newer leader replaced it.
     @When("overwrites")
-    record EntryIsOverwritten(At<Server> server, Packet<AppendEntries> said) implements Reachable {
+    record EntryIsOverwritten(At<Server> server, Packet<AppendEntries> sent) implements Reachable {
         @Override
         public boolean holds() {
-            return said.source().equals(server.id()) && !server.state().hasEntryOf(said.message());
+            return sent.source().equals(server.id()) && !server.state().hasEntryOf(sent.message());
         }
     }
 
@@ -53,17 +53,17 @@ interface Goals {
     /// that it led and keeps its vote for itself.
     @When("contests")
     record RestartedServerIsAsked(
-            At<Server> server, Packet<AppendEntries> said, Packet<RequestVote> asked)
+            At<Server> server, Packet<AppendEntries> sent, Packet<RequestVote> request)
             implements Reachable {
         @Override
         public boolean holds() {
             int term = server.state().term();
             return !server.state().leads()
-                    && server.state().commitIndex() < said.message().commitIndex()
-                    && said.source().equals(server.id())
-                    && said.message().term() == term
-                    && asked.destination().equals(server.id())
-                    && asked.message().term() == term;
+                    && server.state().commitIndex() < sent.message().commitIndex()
+                    && sent.source().equals(server.id())
+                    && sent.message().term() == term
+                    && request.destination().equals(server.id())
+                    && request.message().term() == term;
         }
     }
 }

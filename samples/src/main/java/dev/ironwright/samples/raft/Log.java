@@ -67,7 +67,7 @@ public record Log(List<Entry> entries) {
     }
 
     /// Returns true if both logs have the same prefix up to an index.
-    boolean beginsLike(Log other, int index) {
+    boolean hasSamePrefix(Log other, int index) {
         return index <= size() && upTo(index).equals(other.upTo(index));
     }
 }

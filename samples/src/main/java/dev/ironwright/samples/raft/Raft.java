@@ -40,7 +40,7 @@ public final class Raft
             return range(1, entries);
         }
 
-        /// True when an entry can be committed and a follower hear of it.
+        /// True when an entry can be committed and a follower can learn that.
         public boolean commits() {
             return terms > 0 && entries > 0 && servers > 1;
         }
@@ -55,12 +55,12 @@ public final class Raft
             return terms > 1 && entries > 0 && servers > 2 && contenders() > 1;
         }
 
-        /// True when there is somebody to vote for more than once.
+        /// True when a server can vote in more than one term.
         public boolean votesAgain() {
             return terms > 1 && servers > 1;
         }
 
-        /// True when two servers can stand in one term and one of them be elected and commit.
+        /// True when two servers can be candidates in one term, and the winner can commit.
         public boolean contests() {
             return terms > candidates.size() && servers > 2 && entries > 0;
         }
@@ -71,7 +71,7 @@ public final class Raft
                     : candidates.stream().limit(terms).distinct().count();
         }
 
-        boolean mayStand(HostId server, int term) {
+        boolean mayCampaign(HostId server, int term) {
             return term <= terms
                     && (term > candidates.size() || candidates.get(term - 1) == server.index());
         }
@@ -93,8 +93,8 @@ public final class Raft
     public record Restart() implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
-            var back = self.restarted();
-            return back.equals(self) ? skip("has nothing to lose") : to(back);
+            var restarted = self.restarted();
+            return restarted.equals(self) ? skip("has no volatile state") : to(restarted);
         }
     }
 

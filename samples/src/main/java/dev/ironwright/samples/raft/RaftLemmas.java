@@ -81,10 +81,10 @@ interface RaftLemmas {
 
     /// A server asks only others for votes.
     @Proof
-    record AsksOthers(Packet<RequestVote> ask) implements Invariant {
+    record AsksOthers(Packet<RequestVote> request) implements Invariant {
         @Override
         public boolean holds() {
-            return !ask.source().equals(ask.destination());
+            return !request.source().equals(request.destination());
         }
     }
 
@@ -111,18 +111,18 @@ interface RaftLemmas {
         }
     }
 
-    /// A former leader has voted only for itself in that term, and does not stand in it again.
+    /// A former leader has voted only for itself in that term, and is no longer a candidate.
     @Proof(uses = {VotesForItself.class, VoteIsRemembered.class})
     record SenderVotedForItself(
-            Packet<AppendEntries> said, Hosts<Server> servers, Packets<VoteGranted> votes)
+            Packet<AppendEntries> sent, Hosts<Server> servers, Packets<VoteGranted> votes)
             implements Invariant {
         @Override
         public boolean holds() {
-            int term = said.message().term();
-            var sender = servers.state(said.source());
-            return hasVoted(sender, term, said.source())
+            int term = sent.message().term();
+            var sender = servers.state(sent.source());
+            return hasVoted(sender, term, sent.source())
                     && (sender.term() > term || sender.part() != Server.Part.CANDIDATE)
-                    && !votes.sources(vote -> vote.term() == term).contains(said.source());
+                    && !votes.sources(vote -> vote.term() == term).contains(sent.source());
         }
     }
 
@@ -143,14 +143,14 @@ interface RaftLemmas {
     /// The sender of entries had a majority.
     @Proof(uses = {VoteIsRemembered.class, LeaderWasElected.class})
     record SenderWasElected(
-            Packet<AppendEntries> said,
+            Packet<AppendEntries> sent,
             Hosts<Server> servers,
             Packets<VoteGranted> votes,
             Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
-            return hasWon(said.source(), said.message().term(), servers, votes, bounds);
+            return hasWon(sent.source(), sent.message().term(), servers, votes, bounds);
         }
     }
 
@@ -165,7 +165,7 @@ interface RaftLemmas {
             })
     record WinnerIsOnlySender(
             At<Server> server,
-            Packet<AppendEntries> said,
+            Packet<AppendEntries> sent,
             Hosts<Server> servers,
             Packets<VoteGranted> votes,
             Bounds bounds)
@@ -173,9 +173,9 @@ interface RaftLemmas {
         @Override
         public boolean holds() {
             return server.state().part() == Server.Part.FOLLOWER
-                    || server.state().term() != said.message().term()
+                    || server.state().term() != sent.message().term()
                     || !hasWon(server.id(), server.state().term(), servers, votes, bounds)
-                    || server.state().leads() && said.source().equals(server.id());
+                    || server.state().leads() && sent.source().equals(server.id());
         }
     }
 
@@ -185,14 +185,14 @@ interface RaftLemmas {
     @Proof(followsFrom = {WinnerIsOnlySender.class, VoteIsRemembered.class})
     record ElectedTermIsNew(
             At<Server> server,
-            Packet<AppendEntries> said,
+            Packet<AppendEntries> sent,
             Packets<VoteGranted> votes,
             Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
             return server.state().part() != Server.Part.CANDIDATE
-                    || server.state().term() != said.message().term()
+                    || server.state().term() != sent.message().term()
                     || votes.stream()
                                             .filter(vote -> vote.destination().equals(server.id()))
                                             .filter(vote ->
@@ -217,11 +217,11 @@ interface RaftLemmas {
 
     /// No entry is newer than its message.
     @Proof(uses = EntriesWithinTerm.class)
-    record SentWithinTerm(Packet<AppendEntries> said) implements Invariant {
+    record SentWithinTerm(Packet<AppendEntries> sent) implements Invariant {
         @Override
         public boolean holds() {
-            return said.message().entry().stream()
-                    .allMatch(it -> it.term() <= said.message().term());
+            return sent.message().entry().stream()
+                    .allMatch(it -> it.term() <= sent.message().term());
         }
     }
 
@@ -255,11 +255,11 @@ interface RaftLemmas {
 
     /// The term of a sent entry had a leader.
     @Proof(uses = {LeaderHasAnnounced.class, StoredTermHadLeader.class})
-    record SentTermHadLeader(Packet<AppendEntries> said, Packets<AppendEntries> all)
+    record SentTermHadLeader(Packet<AppendEntries> sent, Packets<AppendEntries> all)
             implements Invariant {
         @Override
         public boolean holds() {
-            return said.message().entry().stream().allMatch(it -> hadLeader(it.term(), all));
+            return sent.message().entry().stream().allMatch(it -> hadLeader(it.term(), all));
         }
     }
 
@@ -301,14 +301,14 @@ interface RaftLemmas {
                 ElectedTermIsNew.class,
                 SentTermHadLeader.class
             })
-    record LeaderHasSentEntries(At<Server> leader, Packet<AppendEntries> said)
+    record LeaderHasSentEntries(At<Server> leader, Packet<AppendEntries> sent)
             implements Invariant {
         @Override
         public boolean holds() {
-            return said.message().entry().stream()
+            return sent.message().entry().stream()
                     .allMatch(entry ->
                             !leader.state().leads(entry.term())
-                                    || said.message().previous() < leader.state().log().size());
+                                    || sent.message().previous() < leader.state().log().size());
         }
     }
 
@@ -322,11 +322,11 @@ interface RaftLemmas {
                 LeaderHasOwnEntries.class,
                 LeaderHasSentEntries.class
             })
-    record LogMatchesPacket(At<Server> server, Packet<AppendEntries> said) implements Invariant {
+    record LogMatchesPacket(At<Server> server, Packet<AppendEntries> sent) implements Invariant {
         @Override
         public boolean holds() {
             var log = server.state().log();
-            var append = said.message();
+            var append = sent.message();
             return append.entry().stream()
                     .allMatch(entry ->
                             !log.has(append.previous() + 1, entry.term())

@@ -11,7 +11,7 @@ import dev.ironwright.samples.raft.Server.Part;
 interface Replication {
 
     /// Returns a transition that broadcasts AppendEntries for every index of the leader's log.
-    static Outcome<Server> announcing(Server leader, Local at) {
+    static Outcome<Server> replicate(Server leader, Local at) {
         var log = leader.log();
         Outcome.Move<Server> move = Outcome.to(leader);
         for (int i = 0; i <= log.size(); i++) {
@@ -27,10 +27,10 @@ interface Replication {
     record ClientRequest(Raft.Bounds bounds) implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
-            if (!self.leads()) return skip("does not lead");
-            if (self.log().size() == bounds.entries()) return skip("the log has no place left");
+            if (!self.leads()) return skip("is not the leader");
+            if (self.log().size() == bounds.entries()) return skip("the log is full");
             var entry = new Entry(self.term(), Command.of(at.self()));
-            return announcing(self.with(Server::log, self.log().plus(entry)), at);
+            return replicate(self.with(Server::log, self.log().plus(entry)), at);
         }
     }
 
@@ -40,7 +40,7 @@ interface Replication {
         @Override
         public Outcome<Server> step(Server self, Local at) {
             if (!bounds.heartbeats()) return skip("a search needs no heartbeats");
-            return self.leads() ? announcing(self, at) : skip("does not lead");
+            return self.leads() ? replicate(self, at) : skip("is not the leader");
         }
     }
 
@@ -50,23 +50,23 @@ interface Replication {
         @Override
         public Outcome<Server> step(Server self, Packet<AppendEntries> in, Local at) {
             var append = in.message();
-            if (append.term() < self.term()) return skip("has heard of a newer term");
-            if (self.leads(append.term())) return skip("leads this term");
-            var now = self.hearing(append.term()).with(Server::part, Part.FOLLOWER);
-            if (!now.log().has(append.previous(), append.previousTerm())) {
-                return now.equals(self) ? skip("does not have the entry before") : to(now);
+            if (append.term() < self.term()) return skip("the term is stale");
+            if (self.leads(append.term())) return skip("is the leader of this term");
+            var updated = self.updateTerm(append.term()).with(Server::part, Part.FOLLOWER);
+            if (!updated.log().has(append.previous(), append.previousTerm())) {
+                return updated.equals(self) ? skip("the previous entry does not match") : to(updated);
             }
-            int known = Math.min(append.commitIndex(), append.last());
+            int committed = Math.min(append.commitIndex(), append.last());
             var next =
-                    copying(now, append)
-                            .with(Server::commitIndex, Math.max(now.commitIndex(), known));
+                    appendEntry(updated, append)
+                            .with(Server::commitIndex, Math.max(updated.commitIndex(), committed));
             if (append.entry().isPresent()) {
                 return to(next).send(in.source(), new Appended(next.term(), append.last()));
             }
-            return next.equals(self) ? skip("the heartbeat tells nothing new") : to(next);
+            return next.equals(self) ? skip("the heartbeat changes nothing") : to(next);
         }
 
-        private static Server copying(Server self, AppendEntries append) {
+        private static Server appendEntry(Server self, AppendEntries append) {
             if (self.hasEntryOf(append)) return self;
             var before = self.log().upTo(append.previous());
             return self.with(Server::log, before.plus(append.entry().orElseThrow()));
@@ -77,19 +77,19 @@ interface Replication {
     record AdvanceCommitIndex(@In("indexes") int index) implements ReadInbox<Server, Appended> {
 
         @Override
-        public boolean reads(Appended copied) {
-            return copied.index() >= index;
+        public boolean reads(Appended ack) {
+            return ack.index() >= index;
         }
 
         @Override
         public Outcome<Server> step(Server self, Inbox<Appended> in, Local at) {
-            if (!self.leads()) return skip("does not lead");
+            if (!self.leads()) return skip("is not the leader");
             if (index > self.log().size()) return skip("has no such entry");
-            if (index <= self.commitIndex()) return skip("knows that it is committed");
-            if (self.log().termAt(index) < self.term()) return skip("it is of an older term");
-            int copies = in.sources(copied -> copied.term() == self.term()).size();
-            if (!Raft.isMajority(copies, at)) return skip("no majority has it");
-            return announcing(self.with(Server::commitIndex, index), at);
+            if (index <= self.commitIndex()) return skip("is already committed");
+            if (self.log().termAt(index) < self.term()) return skip("is from an older term");
+            int copies = in.sources(ack -> ack.term() == self.term()).size();
+            if (!Raft.isMajority(copies, at)) return skip("is not replicated on a majority");
+            return replicate(self.with(Server::commitIndex, index), at);
         }
     }
 }

@@ -10,11 +10,11 @@ import dev.ironwright.samples.raft.RaftMessage.VoteGranted;
 interface Safety {
 
     /// Each term has at most one leader: no other server sends AppendEntries in that term.
-    record ElectionSafety(At<Server> leader, Packet<AppendEntries> said) implements Invariant {
+    record ElectionSafety(At<Server> leader, Packet<AppendEntries> sent) implements Invariant {
         @Override
         public boolean holds() {
-            return said.source().equals(leader.id())
-                    || !leader.state().leads(said.message().term());
+            return sent.source().equals(leader.id())
+                    || !leader.state().leads(sent.message().term());
         }
     }
 
@@ -26,7 +26,7 @@ interface Safety {
             var after = leader.after();
             return !before.leads()
                     || !after.leads(before.term())
-                    || after.log().beginsLike(before.log(), before.log().size());
+                    || after.log().hasSamePrefix(before.log(), before.log().size());
         }
     }
 
@@ -38,26 +38,26 @@ interface Safety {
             var log = one.state().log();
             return index > log.size()
                     || !other.state().log().has(index, log.termAt(index))
-                    || other.state().log().beginsLike(log, index);
+                    || other.state().log().hasSamePrefix(log, index);
         }
     }
 
     /// An entry committed in a term is in the log of every leader of a later term.
-    record LeaderCompleteness(At<Server> leader, Packet<AppendEntries> said) implements Invariant {
+    record LeaderCompleteness(At<Server> leader, Packet<AppendEntries> sent) implements Invariant {
         @Override
         public boolean holds() {
             return !leader.state().leads()
-                    || leader.state().term() <= said.message().term()
-                    || leader.state().agreesWith(said.message());
+                    || leader.state().term() <= sent.message().term()
+                    || leader.state().agreesWith(sent.message());
         }
     }
 
     /// Up to its commit index, a server's log matches the entries that leaders committed.
-    record StateMachineSafety(At<Server> server, Packet<AppendEntries> said) implements Invariant {
+    record StateMachineSafety(At<Server> server, Packet<AppendEntries> sent) implements Invariant {
         @Override
         public boolean holds() {
-            return server.state().commitIndex() <= said.message().previous()
-                    || server.state().agreesWith(said.message());
+            return server.state().commitIndex() <= sent.message().previous()
+                    || server.state().agreesWith(sent.message());
         }
     }
 

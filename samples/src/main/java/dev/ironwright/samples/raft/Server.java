@@ -32,12 +32,12 @@ public record Server(int term, Optional<HostId> votedFor, Log log, Part part, in
     }
 
     /// Returns the state after seeing a term. A higher term makes the server a follower.
-    Server hearing(int other) {
+    Server updateTerm(int other) {
         if (other <= term) return this;
         return new Server(other, Optional.empty(), log, Part.FOLLOWER, commitIndex);
     }
 
-    Server standing(HostId self) {
+    Server becomeCandidate(HostId self) {
         return new Server(term + 1, Optional.of(self), log, Part.CANDIDATE, commitIndex);
     }
 
@@ -46,12 +46,12 @@ public record Server(int term, Optional<HostId> votedFor, Log log, Part part, in
     }
 
     /// Returns false if the message carries a committed entry that this log lacks.
-    boolean agreesWith(AppendEntries said) {
-        return said.previous() >= said.commitIndex() || hasEntryOf(said);
+    boolean agreesWith(AppendEntries sent) {
+        return sent.previous() >= sent.commitIndex() || hasEntryOf(sent);
     }
 
     /// Returns true if this log contains the message's entry, or the message has none.
-    boolean hasEntryOf(AppendEntries said) {
-        return said.entry().stream().allMatch(entry -> log.has(said.previous() + 1, entry));
+    boolean hasEntryOf(AppendEntries sent) {
+        return sent.entry().stream().allMatch(entry -> log.has(sent.previous() + 1, entry));
     }
 }

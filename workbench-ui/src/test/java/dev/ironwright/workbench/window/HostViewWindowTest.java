@@ -77,7 +77,7 @@ class HostViewWindowTest {
                                     "Stop",
                                     "Isolate",
                                     "Fire timeout",
-                                    "ClientRequest: does not lead")),
+                                    "ClientRequest: is not the leader")),
                     items::toString);
             Fx.run(() -> {
                 var menu = (ContextMenu) Window.getWindows().getLast();
