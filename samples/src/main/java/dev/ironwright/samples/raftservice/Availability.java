@@ -14,7 +14,7 @@ interface Availability {
         public boolean holds() {
             var state = server.state();
             if (!(state.part() instanceof Leader leader)) return true;
-            if (!state.knowsWhatIsCommitted()) return true;
+            if (!state.hasCommittedInTerm()) return true;
             long confirmed =
                     leader.reachedByMajority(
                             state.log().configuration(), leader.round(), Part.Progress::round);

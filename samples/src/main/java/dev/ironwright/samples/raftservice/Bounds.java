@@ -53,7 +53,7 @@ public record Bounds(
                         .toList());
     }
 
-    private boolean asksFor(Class<? extends Command> kind) {
+    private boolean hasCommand(Class<? extends Command> kind) {
         return IntStream.range(0, clients.size())
                 .mapToObj(this::requests)
                 .flatMap(List::stream)
@@ -62,7 +62,7 @@ public record Bounds(
     }
 
     boolean reads() {
-        return asksFor(Command.Get.class);
+        return hasCommand(Command.Get.class);
     }
 
     /// Step logs of earlier releases contain reads that stay pending after their reply.
@@ -71,19 +71,19 @@ public record Bounds(
     }
 
     boolean adds() {
-        return asksFor(Command.Add.class);
+        return hasCommand(Command.Add.class);
     }
 
     boolean removes() {
-        return asksFor(Command.Remove.class);
+        return hasCommand(Command.Remove.class);
     }
 
-    boolean forgets() {
+    boolean compactsLog() {
         return parameters.logLength() == 0;
     }
 
     /// Returns whether the server may be a candidate in the term.
-    boolean mayStand(HostId server, long term) {
+    boolean mayCampaign(HostId server, long term) {
         return term <= terms
                 && (term > candidates.size() || candidates.get((int) term - 1) == server.index());
     }

@@ -16,14 +16,14 @@ import java.util.Set;
 public interface Elections {
 
     /// Becomes a candidate in the next term and requests votes.
-    private static Outcome<Server> standing(Server self, Local at, Parameters parameters) {
+    private static Outcome<Server> becomeCandidate(Server self, Local at, Parameters parameters) {
         var next =
-                self.hearing(self.term() + 1)
+                self.updateTerm(self.term() + 1)
                         .votingFor(at.self())
                         .with(Server::part, new Candidate(Set.of(at.self())));
         var log = next.log();
         if (log.configuration().isMajority(Set.of(at.self())))
-            return Leading.begin(next, at, parameters);
+            return Leading.becomeLeader(next, at, parameters);
         return Outcome.to(next)
                 .broadcast(
                         log.configuration().others(at.self()),
@@ -36,12 +36,12 @@ public interface Elections {
         @Override
         public Outcome<Server> step(Server self, Local at) {
             var log = self.log();
-            if (self.leads()) return skip("leads");
-            if (!self.mayCampaign(at.self(), parameters)) return skip("is no member");
-            if (now < self.alarm()) return skip("may still hear from a leader");
-            var next = self.with(Server::alarm, now + parameters.patience(at));
+            if (self.leads()) return skip("is already the leader");
+            if (!self.mayCampaign(at.self(), parameters)) return skip("is not a voting member");
+            if (now < self.alarm()) return skip("the election timeout has not elapsed");
+            var next = self.with(Server::alarm, now + parameters.staggeredTimeout(at));
             if (!parameters.preVote() || log.configuration().isMajority(Set.of(at.self()))) {
-                return standing(next, at, parameters);
+                return becomeCandidate(next, at, parameters);
             }
             return to(next.with(Server::part, new PreCandidate(Set.of(at.self()))))
                     .broadcast(
@@ -55,13 +55,13 @@ public interface Elections {
     record GrantPreVote(@Now @In("clocks") long now) implements Receive<Server, RequestPreVote> {
         @Override
         public Outcome<Server> step(Server self, Packet<RequestPreVote> in, Local at) {
-            var ask = in.message();
-            if (ask.term() < self.term()) return stay();
-            var next = self.hearing(ask.term());
+            var request = in.message();
+            if (request.term() < self.term()) return stay();
+            var next = self.updateTerm(request.term());
             boolean grants =
                     !next.leads()
                             && now >= next.trustsUntil()
-                            && !next.log().isNewerThan(ask.lastIndex(), ask.lastTerm());
+                            && !next.log().isNewerThan(request.lastIndex(), request.lastTerm());
             return grants ? to(next).send(in.source(), new PreVoteGranted(next.term())) : to(next);
         }
     }
@@ -73,7 +73,7 @@ public interface Elections {
             if (!(self.part() instanceof PreCandidate(var votes))) return stay();
             if (in.message().term() != self.term()) return stay();
             var all = plus(votes, in.source());
-            if (self.log().configuration().isMajority(all)) return standing(self, at, parameters);
+            if (self.log().configuration().isMajority(all)) return becomeCandidate(self, at, parameters);
             return to(self.with(Server::part, new PreCandidate(all)));
         }
     }
@@ -84,12 +84,12 @@ public interface Elections {
             implements Receive<Server, RequestVote> {
         @Override
         public Outcome<Server> step(Server self, Packet<RequestVote> in, Local at) {
-            var ask = in.message();
-            if (ask.term() < self.term()) return stay();
-            var next = self.hearing(ask.term());
+            var request = in.message();
+            if (request.term() < self.term()) return stay();
+            var next = self.updateTerm(request.term());
             if (next.votedFor().isPresent()) return to(next);
-            if (next.log().isNewerThan(ask.lastIndex(), ask.lastTerm())) return to(next);
-            long alarm = now + parameters.patience(at);
+            if (next.log().isNewerThan(request.lastIndex(), request.lastTerm())) return to(next);
+            long alarm = now + parameters.staggeredTimeout(at);
             return to(next.votingFor(in.source()).with(Server::alarm, alarm))
                     .send(in.source(), new VoteGranted(next.term()));
         }
@@ -103,7 +103,7 @@ public interface Elections {
             if (in.message().term() != self.term()) return stay();
             var all = plus(votes, in.source());
             if (self.log().configuration().isMajority(all))
-                return Leading.begin(self, at, parameters);
+                return Leading.becomeLeader(self, at, parameters);
             return to(self.with(Server::part, new Candidate(all)));
         }
     }

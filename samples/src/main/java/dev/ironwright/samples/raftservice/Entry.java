@@ -31,15 +31,15 @@ public record Entry(long term, Content content) {
     /// A membership change, which takes effect as soon as it is appended.
     public record Members(HostId client, long number, Set<HostId> members) implements Asked {}
 
-    /// True of the entry that this client asked for with this number.
-    boolean answers(HostId client, long number) {
-        return content instanceof Asked asked
-                && asked.client().equals(client)
-                && asked.number() == number;
+    /// Returns whether this entry holds the client's request with this number.
+    boolean isForRequest(HostId client, long number) {
+        return content instanceof Asked request
+                && request.client().equals(client)
+                && request.number() == number;
     }
 
     /// Returns the leading entries, up to the one that reaches four million characters.
-    static List<Entry> fitting(List<Entry> entries, boolean legacy) {
+    static List<Entry> limitSize(List<Entry> entries, boolean legacy) {
         int count = 0;
         for (long length = 0; count < entries.size() && length < 4_000_000; count++) {
             // Earlier releases did not count requests with low numbers.

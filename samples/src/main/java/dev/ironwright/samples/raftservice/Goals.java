@@ -34,7 +34,7 @@ interface Goals {
         public boolean holds() {
             var state = leader.state();
             var members = state.log().configuration();
-            return state.part() instanceof Leader known
+            return state.part() instanceof Leader role
                     && state.commitIndex() >= members.index()
                     && members.members().size() > bounds.parameters().members()
                     && !members.isMajority(
@@ -42,7 +42,7 @@ interface Goals {
                                     .filter(host -> host.index() < bounds.parameters().members())
                                     .filter(host ->
                                             host.equals(leader.id())
-                                                    || known.progress(host).match()
+                                                    || role.progress(host).match()
                                                             >= state.commitIndex())
                                     .toList());
         }
@@ -62,7 +62,7 @@ interface Goals {
     }
 
     /// A leader sends a snapshot to a follower that needs compacted entries.
-    @When("forgets")
+    @When("compactsLog")
     record SnapshotIsSent(Packet<InstallSnapshot> sent) implements Reachable {
         @Override
         public boolean holds() {

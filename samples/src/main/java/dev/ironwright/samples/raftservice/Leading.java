@@ -20,7 +20,7 @@ final class Leading {
     private Leading() {}
 
     /// Becomes leader, appends a no-op entry and schedules an immediate heartbeat.
-    static Outcome<Server> begin(Server self, Local at, Parameters parameters) {
+    static Outcome<Server> becomeLeader(Server self, Local at, Parameters parameters) {
         var progress = new Progress(self.log().last() + 1, 0, 0);
         var leader = new Leader(mapOf(at.peers(), _ -> progress), 0, List.of());
         return append(
@@ -32,18 +32,18 @@ final class Leading {
 
     static Outcome<Server> append(
             Server self, Entry.Content content, Local at, Parameters parameters) {
-        return settle(
+        return advanceCommitIndex(
                 self.with(Server::log, self.log().plus(new Entry(self.term(), content))),
                 at,
                 parameters);
     }
 
     /// Commits, applies and replies to the entries on a majority. Steps down if it was removed.
-    static Outcome<Server> settle(Server self, Local at, Parameters parameters) {
+    static Outcome<Server> advanceCommitIndex(Server self, Local at, Parameters parameters) {
         var next = self.committing(committed(self));
         var replies = replies(self, next);
         if (next.isRemoved(at.self())) {
-            return answering(next.with(Server::part, new Follower()), replies);
+            return sendReplies(next.with(Server::part, new Follower()), replies);
         }
         return answerReads(
                 SizeLimits.compacting(next, self.commitIndex(), parameters), replies, parameters);
@@ -53,10 +53,10 @@ final class Leading {
     /// has stored, but only if that entry belongs to the current term.
     private static long committed(Server self) {
         var log = self.log();
-        long copied =
+        long replicated =
                 self.leader().reachedByMajority(log.configuration(), log.last(), Progress::match);
-        return copied > self.commitIndex() && log.termAt(copied) == self.term()
-                ? copied
+        return replicated > self.commitIndex() && log.termAt(replicated) == self.term()
+                ? replicated
                 : self.commitIndex();
     }
 
@@ -64,14 +64,14 @@ final class Leading {
         var replies = new ArrayList<Outcome.Send>();
         var replayed = before;
         for (long index = before.commitIndex() + 1; index <= after.commitIndex(); index++) {
-            if (after.log().at(index).content() instanceof Entry.Asked asked) {
-                var reply = after.store().answer(asked.client(), asked.number());
+            if (after.log().at(index).content() instanceof Entry.Asked request) {
+                var reply = after.store().answer(request.client(), request.number());
                 if (reply.isPresent() && isDiscarded(reply.get())) {
                     // Later entries of this batch may have displaced the reply from the cache.
                     replayed = replayed.committing(index);
-                    reply = replayed.store().answer(asked.client(), asked.number());
+                    reply = replayed.store().answer(request.client(), request.number());
                 }
-                reply.ifPresent(it -> replies.add(new Outcome.Send(asked.client(), it)));
+                reply.ifPresent(it -> replies.add(new Outcome.Send(request.client(), it)));
             }
         }
         return replies;
@@ -86,7 +86,7 @@ final class Leading {
     private static Outcome<Server> answerReads(
             Server self, List<Outcome.Send> replies, Parameters parameters) {
         var leader = self.leader();
-        if (!self.knowsWhatIsCommitted()) return answering(self, replies);
+        if (!self.hasCommittedInTerm()) return sendReplies(self, replies);
         // The leader confirms itself without starting the round, which suffices for one voter.
         long own = parameters.legacy() ? leader.round() : leader.round() + 1;
         long round = leader.reachedByMajority(self.log().configuration(), own, Progress::round);
@@ -99,10 +99,10 @@ final class Leading {
             }
         }
         var waiting = filter(leader.reads(), read -> read.round() > round);
-        return answering(self.with(Server::part, leader.with(Leader::reads, waiting)), all);
+        return sendReplies(self.with(Server::part, leader.with(Leader::reads, waiting)), all);
     }
 
-    private static Outcome<Server> answering(Server next, List<Outcome.Send> replies) {
+    private static Outcome<Server> sendReplies(Server next, List<Outcome.Send> replies) {
         var move = Outcome.to(next);
         for (var reply : replies) {
             move = move.send(reply.to(), reply.message());

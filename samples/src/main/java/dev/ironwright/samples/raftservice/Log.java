@@ -88,21 +88,21 @@ public record Log(long base, long baseTerm, List<Entry> entries, List<Configurat
     }
 
     /// Compacts the entries up to and including an index.
-    Log forgetting(long index) {
-        var known =
+    Log compactTo(long index) {
+        var retained =
                 prepend(configurationAt(index), filter(configurations, it -> it.index() > index));
-        return new Log(index, termAt(index), after(index), known);
+        return new Log(index, termAt(index), after(index), retained);
     }
 
     /// Raft's consistency check. Compacted entries are committed, so they match the leader's.
-    boolean precedes(AppendEntries append) {
+    boolean matchesPrevious(AppendEntries append) {
         return append.previous() <= last()
                 && (append.previous() < base || termAt(append.previous()) == append.previousTerm());
     }
 
     /// Returns the highest earlier index that could match the leader's log, given that terms
     /// never decrease.
-    long before(AppendEntries append) {
+    long retryIndex(AppendEntries append) {
         long index = Math.min(last(), append.previous() - 1);
         while (index > base && termAt(index) > append.previousTerm()) {
             index--;
@@ -111,7 +111,7 @@ public record Log(long base, long baseTerm, List<Entry> entries, List<Configurat
     }
 
     /// Appends the leader's entries, truncating the log at the first conflict.
-    Log copying(AppendEntries append) {
+    Log appendEntries(AppendEntries append) {
         var next = this;
         for (long index = Math.max(base, append.previous()) + 1; index <= append.last(); index++) {
             var entry = append.entries().get((int) (index - append.previous() - 1));

@@ -17,13 +17,13 @@ public record Observer(History history) implements Ghost<Observer> {
     public Observer after(HostStep step) {
         int client = step.host().index();
         if (step.action() instanceof Requests.Ask) {
-            var asked = (Request) step.sent().getFirst().message();
-            return new Observer(history.invoked(client, Command.of(asked.command())));
+            var request = (Request) step.sent().getFirst().message();
+            return new Observer(history.invoked(client, Command.of(request.command())));
         }
-        var heard = (Reply) step.received().orElseThrow().message();
+        var reply = (Reply) step.received().orElseThrow().message();
         var lane = history.clients().get(client);
-        if (lane.pending().isEmpty() || heard.number() != lane.done().size() + 1) return this;
+        if (lane.pending().isEmpty() || reply.number() != lane.done().size() + 1) return this;
         var call = (Command) lane.pending().get().call();
-        return new Observer(history.returned(client, call.changesMembers() ? "" : heard.result()));
+        return new Observer(history.returned(client, call.changesMembers() ? "" : reply.result()));
     }
 }

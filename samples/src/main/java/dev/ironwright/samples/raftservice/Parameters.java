@@ -36,7 +36,7 @@ public record Parameters(
                 long maxStoreBytes) {
 
     /// Returns the server's election timeout, staggered by index to avoid split votes.
-    long patience(Local at) {
+    long staggeredTimeout(Local at) {
         return electionTimeout + electionTimeout * at.index() / at.role().size();
     }
 }

@@ -50,8 +50,8 @@ public sealed interface Part {
             return with(Leader::others, put(others, other, progress));
         }
 
-        /// A read waits for a majority to answer to the next round, which begins after it was asked.
-        Leader reading(HostId client, long number, String key) {
+        /// Queues a read until a majority acknowledges the next heartbeat round.
+        Leader addRead(HostId client, long number, String key) {
             var next = new Read(client, number, key, round + 1);
             return with(Leader::reads, append(reads, next));
         }
@@ -77,7 +77,7 @@ public sealed interface Part {
                     .allMatch(it -> it.getValue().match() >= index);
         }
 
-        /// True when there is an entry that was not sent to everybody.
+        /// True when there is an entry that was not sent to every follower.
         boolean needsToSend(long last) {
             return others.values().stream().anyMatch(it -> it.next() <= last);
         }
@@ -100,7 +100,7 @@ public sealed interface Part {
             return with(Progress::next, Math.max(next, last + 1));
         }
 
-        Progress hearing(long index, long answered) {
+        Progress acknowledge(long index, long answered) {
             return new Progress(
                     Math.max(next, index + 1), Math.max(match, index), Math.max(round, answered));
         }

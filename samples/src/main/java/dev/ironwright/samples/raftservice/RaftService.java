@@ -30,7 +30,7 @@ public final class RaftService
                 .hosts(
                         Server.class,
                         bounds.servers(),
-                        at -> Outcome.to(first(at, bounds.parameters())))
+                        at -> Outcome.to(initialServer(at, bounds.parameters())))
                 .hosts(Client.class, bounds.clients().size(), _ -> Outcome.to(new Client(0, false)))
                 .clients(Client.class, Request.class, Reply.class)
                 .ghost(new Observer(History.of(bounds.clients().size())))
@@ -43,7 +43,7 @@ public final class RaftService
                 .over(Network.ORDERED);
     }
 
-    private static Server first(Local at, Parameters parameters) {
+    private static Server initialServer(Local at, Parameters parameters) {
         Set<HostId> members =
                 at.role().stream()
                         .limit(parameters.members())
@@ -58,12 +58,12 @@ public final class RaftService
             var next = server.after();
             return next.term() == server.before().term()
                     || next.votedFor().stream().noneMatch(server.id()::equals)
-                    || bounds.mayStand(server.id(), next.term());
+                    || bounds.mayCampaign(server.id(), next.term());
         }
 
         @Override
         public String reason() {
-            return "has no term to stand in";
+            return "this election is excluded";
         }
     }
 
@@ -77,7 +77,7 @@ public final class RaftService
 
         @Override
         public String reason() {
-            return "has asked";
+            return "has requested pre-votes";
         }
     }
 

@@ -38,7 +38,7 @@ public final class Replacement {
         }
         if (!donor.log().configuration().isMajority(survivors.keySet())) return Optional.empty();
         return Optional.of(
-                initial.hearing(term)
+                initial.updateTerm(term)
                         .votingFor(at.self())
                         .with(Server::log, donor.log())
                         .with(Server::store, donor.store()));

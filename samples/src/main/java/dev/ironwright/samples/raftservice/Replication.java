@@ -23,7 +23,7 @@ public interface Replication {
                 self.term(),
                 index - 1,
                 log.termAt(index - 1),
-                Entry.fitting(
+                Entry.limitSize(
                         log.after(index - 1).stream().limit(parameters.batchSize()).toList(),
                         parameters.legacy()),
                 self.commitIndex(),
@@ -35,9 +35,9 @@ public interface Replication {
             implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
-            if (!(self.part() instanceof Leader leader)) return skip("does not lead");
-            boolean hasNews = leader.needsRound() || leader.needsToSend(self.log().last());
-            if (!hasNews && now < self.alarm()) return skip("has said all that there is to say");
+            if (!(self.part() instanceof Leader leader)) return skip("is not the leader");
+            boolean hasUnsent = leader.needsRound() || leader.needsToSend(self.log().last());
+            if (!hasUnsent && now < self.alarm()) return skip("no entry or heartbeat is due");
             var next = leader.needsRound() ? leader.beginningRound() : leader;
             var sent = new ArrayList<Outcome.Send>();
             for (var other : at.peers()) {
@@ -62,16 +62,16 @@ public interface Replication {
             var append = in.message();
             if (append.term() < self.term()) return stay();
             if (self.leads(append.term())) return stay();
-            var next = self.hearing(append.term()).following(now, at, parameters);
-            if (!next.log().precedes(append)) {
-                long index = next.log().before(append);
+            var next = self.updateTerm(append.term()).becomeFollower(now, at, parameters);
+            if (!next.log().matchesPrevious(append)) {
+                long index = next.log().retryIndex(append);
                 // All messages in flight fail alike, and each refusal could cost a snapshot.
                 if (append.term() == self.term() && self.awaitsEntries(index, now)) return stay();
                 return to(next.catchingUp(index, now, parameters))
                         .send(in.source(), new Refused(next.term(), index));
             }
-            long known = Math.min(append.commitIndex(), append.last());
-            next = next.with(Server::log, next.log().copying(append)).committing(known);
+            long committed = Math.min(append.commitIndex(), append.last());
+            next = next.with(Server::log, next.log().appendEntries(append)).committing(committed);
             return to(SizeLimits.compacting(next, self.commitIndex(), parameters))
                     .send(in.source(), new Appended(next.term(), append.last(), append.round()));
         }
@@ -85,7 +85,7 @@ public interface Replication {
             var install = in.message();
             if (install.term() < self.term()) return stay();
             if (self.leads(install.term())) return stay();
-            var next = self.hearing(install.term()).following(now, at, parameters);
+            var next = self.updateTerm(install.term()).becomeFollower(now, at, parameters);
             return to(next.installing(install.snapshot(), parameters))
                     .send(in.source(), new Appended(next.term(), install.last(), install.round()));
         }
@@ -95,13 +95,13 @@ public interface Replication {
     record CountCopies(Parameters parameters) implements Receive<Server, Appended> {
         @Override
         public Outcome<Server> step(Server self, Packet<Appended> in, Local at) {
-            var copied = in.message();
+            var ack = in.message();
             if (!(self.part() instanceof Leader leader)) return stay();
-            if (copied.term() != self.term()) return stay();
-            var known = leader.progress(in.source());
+            if (ack.term() != self.term()) return stay();
+            var progress = leader.progress(in.source());
             var next =
-                    leader.withProgress(in.source(), known.hearing(copied.index(), copied.round()));
-            return Leading.settle(self.with(Server::part, next), at, parameters);
+                    leader.withProgress(in.source(), progress.acknowledge(ack.index(), ack.round()));
+            return Leading.advanceCommitIndex(self.with(Server::part, next), at, parameters);
         }
     }
 
@@ -112,10 +112,10 @@ public interface Replication {
             var refused = in.message();
             if (!(self.part() instanceof Leader leader)) return stay();
             if (refused.term() != self.term()) return stay();
-            var known = leader.progress(in.source());
-            if (refused.index() < known.match()) return stay();
+            var progress = leader.progress(in.source());
+            if (refused.index() < progress.match()) return stay();
             var message = messageFrom(refused.index() + 1, self, leader.round(), parameters);
-            var next = leader.withProgress(in.source(), known.sentAgain(message.last()));
+            var next = leader.withProgress(in.source(), progress.sentAgain(message.last()));
             return to(self.with(Server::part, next)).send(in.source(), message);
         }
     }
@@ -125,9 +125,9 @@ public interface Replication {
         @Override
         public Outcome<Server> step(Server self, Local at) {
             long applied = self.commitIndex() - self.log().base();
-            if (applied <= parameters.logLength()) return skip("has place for its log");
+            if (applied <= parameters.logLength()) return skip("no compaction is due");
             long index = self.commitIndex() - parameters.logLength() / 2;
-            return to(self.with(Server::log, self.log().forgetting(index)));
+            return to(self.with(Server::log, self.log().compactTo(index)));
         }
     }
 }

@@ -31,8 +31,8 @@ public interface Requests {
         @Override
         public Outcome<Server> step(Server self, Packet<Request> in, Local at) {
             var request = in.message();
-            if (!self.leads()) return skip("does not lead");
-            if (self.hasSeen(in.source(), request.number())) return answerAgain(self, in);
+            if (!self.leads()) return skip("is not the leader");
+            if (self.hasSeen(in.source(), request.number())) return handleRetry(self, in);
             var command = Command.of(request.command());
             if (command instanceof Command.Get(var key) && command.equals(Command.ofRead(key))) {
                 return read(self, in, key, at);
@@ -42,14 +42,14 @@ public interface Requests {
             }
             var members = changed(self.log().configuration().members(), command, at);
             if (members.isPresent()) return change(self, in, members.get(), at);
-            if (SizeLimits.isLogFull(self, parameters)) return skip("too much is uncommitted");
+            if (SizeLimits.isLogFull(self, parameters)) return skip("too many uncommitted entries");
             var text = new KeyValueQuota(parameters.maxStoreBytes()).attachTo(request.command());
             return Leading.append(
                     self, new Entry.Execute(in.source(), request.number(), text), at, parameters);
         }
 
         /// Handles a retry: repeats the stored reply if the request has already been applied.
-        private Outcome<Server> answerAgain(Server self, Packet<Request> in) {
+        private Outcome<Server> handleRetry(Server self, Packet<Request> in) {
             return self.store()
                     .answer(in.source(), in.message().number())
                     .<Outcome<Server>>map(reply -> to(self).send(in.source(), reply))
@@ -61,26 +61,26 @@ public interface Requests {
             long number = in.message().number();
             // Only a legacy leader without peers has pending reads that it has served.
             if (self.leader().others().isEmpty()
-                    && self.knowsWhatIsCommitted()
+                    && self.hasCommittedInTerm()
                     && self.leader().isReading(in.source(), number)) {
                 var value = Command.ofRead(key).execute(self.store().values()).result();
                 return to(self).send(in.source(), new Reply(number, value));
             }
             if (self.leader().isReading(in.source(), number)) return stay();
-            if (SizeLimits.areReadsFull(self, parameters)) return skip("too many reads wait");
-            var leader = self.leader().reading(in.source(), number, key);
-            return Leading.settle(self.with(Server::part, leader), at, parameters);
+            if (SizeLimits.areReadsFull(self, parameters)) return skip("too many pending reads");
+            var leader = self.leader().addRead(in.source(), number, key);
+            return Leading.advanceCommitIndex(self.with(Server::part, leader), at, parameters);
         }
 
         /// Adds or removes one server. The leader must first commit an entry in its own term.
         private Outcome<Server> change(
                 Server self, Packet<Request> in, Set<HostId> members, Local at) {
-            var now = self.log().configuration();
-            if (now.index() > self.commitIndex()) return skip("the last change is not committed");
-            if (!self.knowsWhatIsCommitted()) return skip("has committed nothing in its term");
-            var added = difference(members, now.members());
+            var latest = self.log().configuration();
+            if (latest.index() > self.commitIndex()) return skip("the last change is not committed");
+            if (!self.hasCommittedInTerm()) return skip("has committed nothing in its term");
+            var added = difference(members, latest.members());
             if (!self.leader().hasCaughtUp(added, self.commitIndex() - parameters.batchSize())) {
-                return skip("the new server lacks too much");
+                return skip("the new server has not caught up");
             }
             return Leading.append(
                     self,
@@ -94,7 +94,7 @@ public interface Requests {
     record Ask(Bounds bounds) implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
-            if (self.waits()) return skip("waits for an answer");
+            if (self.waits()) return skip("is waiting for a reply");
             var requests = bounds.requests(at.index());
             if (self.number() == requests.size()) return skip("has no request left");
             return to(new Client(self.number() + 1, true))

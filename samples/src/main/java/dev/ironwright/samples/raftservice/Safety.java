@@ -12,11 +12,11 @@ import java.util.Map;
 public interface Safety {
 
     /// Each term has at most one leader.
-    record ElectionSafety(At<Server> leader, Packet<FromLeader> said) implements Invariant {
+    record ElectionSafety(At<Server> leader, Packet<FromLeader> sent) implements Invariant {
         @Override
         public boolean holds() {
-            return said.source().equals(leader.id())
-                    || !leader.state().leads(said.message().term());
+            return sent.source().equals(leader.id())
+                    || !leader.state().leads(sent.message().term());
         }
     }
 

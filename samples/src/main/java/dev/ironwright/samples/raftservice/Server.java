@@ -50,7 +50,7 @@ public record Server(
 
     /// Returns whether an entry of the current term is committed, so the commit index is
     /// current.
-    boolean knowsWhatIsCommitted() {
+    boolean hasCommittedInTerm() {
         return log.termAt(commitIndex()) == term;
     }
 
@@ -58,14 +58,14 @@ public record Server(
     boolean hasSeen(HostId client, long number) {
         if (store.hasApplied(client, number)) return true;
         for (long index = commitIndex() + 1; index <= log.last(); index++) {
-            if (log.at(index).answers(client, number)) return true;
+            if (log.at(index).isForRequest(client, number)) return true;
         }
         return false;
     }
 
     /// Becomes a follower if the term is newer. A deposed leader may start an election
     /// immediately.
-    Server hearing(long other) {
+    Server updateTerm(long other) {
         if (other <= term) return this;
         long next = leads() ? 0 : alarm;
         return with(Server::term, other)
@@ -75,10 +75,10 @@ public record Server(
     }
 
     /// Resets the election timer after a message from the current leader.
-    Server following(long now, Local at, Parameters parameters) {
+    Server becomeFollower(long now, Local at, Parameters parameters) {
         return with(Server::part, new Follower())
                 .with(Server::trustsUntil, now + parameters.electionTimeout())
-                .with(Server::alarm, now + parameters.patience(at));
+                .with(Server::alarm, now + parameters.staggeredTimeout(at));
     }
 
     /// Waits for the entries after an index. A snapshot delays the heartbeats behind it, so the
@@ -104,7 +104,7 @@ public record Server(
         long index = snapshot.index();
         if (index <= commitIndex()) return this;
         boolean matches = index < log.last() && log.termAt(index) == snapshot.term();
-        var next = matches && !parameters.legacy() ? log.forgetting(index) : Log.after(snapshot);
+        var next = matches && !parameters.legacy() ? log.compactTo(index) : Log.after(snapshot);
         return with(Server::log, next).with(Server::store, snapshot.store());
     }
 
@@ -142,7 +142,7 @@ public record Server(
         return change > commitIndex() && log.configurationAt(change - 1).has(self);
     }
 
-    /// True when it knows that it is no member any more.
+    /// Returns whether the server's removal is committed.
     boolean isRemoved(HostId self) {
         var newest = log.configuration();
         return newest.index() <= commitIndex() && !newest.has(self);

@@ -54,7 +54,7 @@ final class SizeLimits {
             index++;
             bytes -= size(log.at(index));
         }
-        return self.with(Server::log, log.forgetting(index));
+        return self.with(Server::log, log.compactTo(index));
     }
 
     /// A leader keeps unsent entries, which would otherwise cost a snapshot. It sends without

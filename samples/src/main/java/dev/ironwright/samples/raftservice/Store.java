@@ -57,18 +57,18 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
 
     /// The store after the next entry. A request that was applied before changes nothing.
     Store applying(Entry entry) {
-        if (!(entry.content() instanceof Entry.Asked asked)
-                || hasApplied(asked.client(), asked.number())) {
+        if (!(entry.content() instanceof Entry.Asked request)
+                || hasApplied(request.client(), request.number())) {
             return new Store(applied + 1, values, sessions);
         }
         var done =
-                asked instanceof Entry.Execute execute
+                request instanceof Entry.Execute execute
                         ? executeWithinQuota(execute.text())
                         : new Command.Done(values, "done");
-        var session = new Session(asked.number(), done.result());
-        var next = persistent(sessions).plus(asked.client(), session);
+        var session = new Session(request.number(), done.result());
+        var next = persistent(sessions).plus(request.client(), session);
         if (next.size() > sessions.size()) next = next.minusAll(table(next).evictions());
-        for (var client : table(next).repliesToDiscard(asked.client(), Session::result)) {
+        for (var client : table(next).repliesToDiscard(request.client(), Session::result)) {
             long number = session(client).orElseThrow().number();
             next = next.plus(client, new Session(number, SessionTable.discardedReply(number)));
         }

@@ -125,7 +125,7 @@ class ServerStepsTest {
 
     private void elect(HostId... voters) {
         follower.state = Server.startingWith(Set.of(voters));
-        leader.take(Leading.begin(follower.state.hearing(1), leader, parameters));
+        leader.take(Leading.becomeLeader(follower.state.updateTerm(1), leader, parameters));
         replicate();
     }
 

@@ -40,14 +40,14 @@ class StoreTest {
     @Test
     void aBatchOfLargeEntriesFitsIntoAMessage() {
         var largeEntry = put(0, FIRST, "x".repeat(3_000_000));
-        assertEquals(2, Entry.fitting(List.of(largeEntry, largeEntry, largeEntry), false).size());
-        assertEquals(2, Entry.fitting(List.of(largeEntry, largeEntry, largeEntry), true).size());
+        assertEquals(2, Entry.limitSize(List.of(largeEntry, largeEntry, largeEntry), false).size());
+        assertEquals(2, Entry.limitSize(List.of(largeEntry, largeEntry, largeEntry), true).size());
     }
 
     @Test
     void onlyLegacyBatchesIgnoreTheSizeOfRequestsWithLowNumbers() {
         var entry = put(0, 1, "x".repeat(3_000_000));
-        assertEquals(2, Entry.fitting(List.of(entry, entry, entry), false).size());
-        assertEquals(3, Entry.fitting(List.of(entry, entry, entry), true).size());
+        assertEquals(2, Entry.limitSize(List.of(entry, entry, entry), false).size());
+        assertEquals(3, Entry.limitSize(List.of(entry, entry, entry), true).size());
     }
 }
