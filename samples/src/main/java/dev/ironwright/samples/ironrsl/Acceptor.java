@@ -45,7 +45,7 @@ public record Acceptor(
         if (logTruncationPoint <= opn) {
             next = next.plus(opn, new Vote(proposal.bal(), proposal.val()));
         }
-        return promising(proposal.bal()).with(Acceptor::votes, next).forgettingVotesBefore(point);
+        return promising(proposal.bal()).with(Acceptor::votes, next).removeVotesBefore(point);
     }
 
     /// Returns whether the log has room for a batch in slot `opn`. Later slots do not count,
@@ -67,16 +67,16 @@ public record Acceptor(
 
     /// Discards the votes for slots before `opn`.
     Acceptor truncateLog(long opn) {
-        return opn <= logTruncationPoint ? this : forgettingVotesBefore(opn);
+        return opn <= logTruncationPoint ? this : removeVotesBefore(opn);
     }
 
-    private Acceptor forgettingVotesBefore(long opn) {
+    private Acceptor removeVotesBefore(long opn) {
         return with(Acceptor::votes, Persistent.from(opn, votes))
                 .with(Acceptor::logTruncationPoint, opn);
     }
 
     /// Records a replica's reported execution progress.
-    Acceptor hearingCheckpoint(int replica, long opn) {
+    Acceptor recordCheckpoint(int replica, long opn) {
         if (opn <= lastCheckpointedOperation.get(replica)) return this;
         return with(
                 Acceptor::lastCheckpointedOperation,

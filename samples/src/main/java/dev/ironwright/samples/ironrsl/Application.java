@@ -179,7 +179,7 @@ public enum Application {
                 return new Answered(this, newest.get());
             }
             var answered = app.answer(request);
-            return new Answered(remembering(answered.state(), answered.reply()), answered.reply());
+            return new Answered(cacheReply(answered.state(), answered.reply()), answered.reply());
         }
 
         @Override
@@ -187,7 +187,7 @@ public enum Application {
             return app.isRead(request);
         }
 
-        private Once remembering(State next, Reply reply) {
+        private Once cacheReply(State next, Reply reply) {
             boolean full = latest.size() == clients && !latest.containsKey(reply.client());
             return full
                     ? new Once(next, clients, Map.of(reply.client(), reply), latest)

@@ -16,11 +16,11 @@ public record Client(long seqno, Set<Long> answered) implements Copyable<Client>
         return new Client(0, Set.of());
     }
 
-    Client asking() {
+    Client nextRequest() {
         return with(Client::seqno, seqno + 1);
     }
 
-    Client hearing(long answer) {
+    Client receiveReply(long answer) {
         return with(Client::answered, plus(answered, answer));
     }
 }

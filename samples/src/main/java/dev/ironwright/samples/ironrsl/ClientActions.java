@@ -19,7 +19,7 @@ public interface ClientActions {
                     filter(
                             at.hosts(Replica.class),
                             replica -> bounds.isContact(replica.index(), seqno));
-            return to(self.asking()).broadcast(known, new MessageRequest(seqno, request));
+            return to(self.nextRequest()).broadcast(known, new MessageRequest(seqno, request));
         }
     }
 
@@ -28,8 +28,8 @@ public interface ClientActions {
         @Override
         public Outcome<Client> step(Client self, Packet<MessageReply> in, Local at) {
             long seqno = in.message().seqno();
-            if (self.answered().contains(seqno)) return skip("has an answer");
-            return to(self.hearing(seqno));
+            if (self.answered().contains(seqno)) return skip("already has this reply");
+            return to(self.receiveReply(seqno));
         }
     }
 }

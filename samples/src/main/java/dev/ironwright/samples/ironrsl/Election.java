@@ -76,7 +76,7 @@ public record Election(
     }
 
     /// Starts an epoch with the baseline timeout, because no request is overdue.
-    Election startingAnew(long clock, Parameters parameters) {
+    Election resetEpoch(long clock, Parameters parameters) {
         long length = parameters.baselineViewTimeoutPeriod();
         return with(Election::epochEndTime, parameters.boundedSum(clock, length))
                 .with(Election::epochLength, length)
@@ -121,7 +121,7 @@ public record Election(
         var executed =
                 filter(
                         pendingRequests(),
-                        each -> executor.answerTo(each.client(), each.seqno()).isPresent());
+                        each -> executor.cachedReply(each.client(), each.seqno()).isPresent());
         return reflectExecutedRequestBatch(new RequestBatch(executed));
     }
 

@@ -68,14 +68,14 @@ public record Executor(
     }
 
     /// The reply that answers this request, if the replica remembers one.
-    Optional<Reply> answerTo(HostId client, long seqno) {
+    Optional<Reply> cachedReply(HostId client, long seqno) {
         return app.newestReply(client)
                 .filter(reply -> seqno <= reply.seqno())
-                .or(() -> replyCache.answerTo(client, seqno));
+                .or(() -> replyCache.cachedReply(client, seqno));
     }
 
-    /// Takes over another replica's state; the reply cache stays what it is.
-    Executor adopting(AppStateSupply supply) {
+    /// Installs a transferred state. The reply cache is unchanged.
+    Executor installState(AppStateSupply supply) {
         return new Executor(supply.app(), supply.opn(), supply.bal(), Optional.empty(), replyCache);
     }
 }

@@ -9,7 +9,7 @@ import dev.ironwright.samples.ironrsl.RslMessage.*;
 public interface Goals {
 
     /// A request is executed and answered.
-    @When("asks")
+    @When("hasRequests")
     record RequestIsAnswered(Packet<MessageReply> reply) implements Reachable {
         @Override
         public boolean holds() {

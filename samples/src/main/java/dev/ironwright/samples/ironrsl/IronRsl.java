@@ -88,7 +88,7 @@ public final class IronRsl
             @Default("") List<Integer> stopped,
             @Default("false") boolean fair) {
 
-        private static final int MOST_SLOTS = 100_000;
+        private static final int MAX_SLOTS = 100_000;
 
         /// True when a request of this number is sent to the replica with this index.
         boolean isContact(int replica, long seqno) {
@@ -116,20 +116,21 @@ public final class IronRsl
                             .equals(new Heartbeat(new Ballot(1, 0), false, 0));
         }
 
-        /// The actions that a round-robin scheduler may have to leave out.
+        /// The actions that a round-robin scheduler may have to skip.
         List<Integer> passes() {
             return parameters.scheduler() == Scheduling.ROUND_ROBIN
-                    ? List.of(3, 7, 8, 9)
+                    ? List.of(SchedulerActions.NOMINATE, SchedulerActions.VIEW_TIMEOUT, SchedulerActions.VIEW_SUSPICIONS, SchedulerActions.HEARTBEAT)
                     : List.of();
         }
 
-        /// True when no step of this action of a replica is explored.
-        boolean leavesOut(int action, Replica self) {
+        /// Returns whether the bounds exclude this scheduler action at the replica.
+        boolean excludes(int action, Replica self) {
             return switch (action) {
-                case 3 -> hasProposedAll(self);
-                case 7 -> !timeouts.contains(self.index());
-                case 8 -> isLast(self.election().currentView());
-                default -> !heartbeats.contains(self.index()) || isIdle(self);
+                case SchedulerActions.NOMINATE -> hasProposedAll(self);
+                case SchedulerActions.VIEW_TIMEOUT -> !timeouts.contains(self.index());
+                case SchedulerActions.VIEW_SUSPICIONS -> isLast(self.election().currentView());
+                case SchedulerActions.HEARTBEAT -> !heartbeats.contains(self.index()) || isIdle(self);
+                default -> false;
             };
         }
 
@@ -138,7 +139,7 @@ public final class IronRsl
         /// @throws IllegalArgumentException if there are too many to enumerate, as with server
         ///   parameters
         List<Long> opns() {
-            if (parameters.maxIntegerVal() > MOST_SLOTS) {
+            if (parameters.maxIntegerVal() > MAX_SLOTS) {
                 throw new IllegalArgumentException(
                         "too many slots to go through: maxIntegerVal="
                                 + parameters.maxIntegerVal());
@@ -151,7 +152,7 @@ public final class IronRsl
             return heartbeatClocks.isEmpty() ? clocks : heartbeatClocks;
         }
 
-        boolean asks() {
+        boolean hasRequests() {
             return clients * requests > 0;
         }
 
@@ -164,7 +165,7 @@ public final class IronRsl
         }
 
         boolean truncates() {
-            return asks() && heartbeats.size() >= quorum();
+            return hasRequests() && heartbeats.size() >= quorum();
         }
 
         boolean movesWindow() {
@@ -172,7 +173,7 @@ public final class IronRsl
         }
 
         boolean timesOut() {
-            return asks() && !timeouts.isEmpty();
+            return hasRequests() && !timeouts.isEmpty();
         }
 
         boolean changesViews() {
@@ -189,14 +190,14 @@ public final class IronRsl
             return (changesViews() || parameters.catchesUp()) && truncates() && replicas > 2;
         }
 
-        /// True when clients must be answered, and take note of it.
-        boolean answers() {
-            return fair && asks() && clientsListen;
+        /// True when every request must eventually receive a reply.
+        boolean checksLiveness() {
+            return fair && hasRequests() && clientsListen;
         }
 
         /// True when the first of three replicas has stopped, and one other learns what is decided.
         boolean replacesTheLeader() {
-            return answers()
+            return checksLiveness()
                     && replicas == 3
                     && stopped.equals(List.of(0))
                     && learners.equals(List.of(1))
@@ -234,11 +235,11 @@ public final class IronRsl
                         .boundingSessions()
                         .ghost(Observer.of(bounds))
                         .over(Network.UNORDERED_DUPLICATING);
-        var lively = bounds.fair() ? withLivenessAssumptions(setup) : setup;
+        var withFairness = bounds.fair() ? withLivenessAssumptions(setup) : setup;
         // Key-value requests and histories identify a client by its number.
         return bounds.parameters().application() == Application.KEY_VALUE || bounds.recordsHistory()
-                ? lively
-                : lively.symmetric(Client.class);
+                ? withFairness
+                : withFairness.symmetric(Client.class);
     }
 
     /// Adds fairness and assumptions. Paxos is live only if view changes eventually stop.

@@ -25,7 +25,7 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
             received2bMessageSenders = ImmutableSet.copyOf(received2bMessageSenders);
         }
 
-        LearnerTuple hearing(HostId sender) {
+        LearnerTuple addSender(HostId sender) {
             var senders = new LinkedHashSet<>(received2bMessageSenders);
             senders.add(sender);
             return new LearnerTuple(senders, candidateLearnedValue);
@@ -44,7 +44,7 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
         return Optional.ofNullable(unexecutedLearnerState.get(opn));
     }
 
-    boolean hasHeard(HostId sender, Message2b vote) {
+    boolean hasVote(HostId sender, Message2b vote) {
         return vote.bal().equals(maxBallotSeen)
                 && tuple(vote.opn())
                         .filter(it -> it.received2bMessageSenders().contains(sender))
@@ -52,13 +52,13 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
     }
 
     /// Records a vote. A higher ballot discards all earlier votes.
-    Learner hearing(HostId sender, Message2b vote) {
-        var heard = Persistent.copyOf(unexecutedLearnerState);
-        if (maxBallotSeen.isBefore(vote.bal())) heard = heard.minusAll(heard.keySet());
+    Learner process2b(HostId sender, Message2b vote) {
+        var tuples = Persistent.copyOf(unexecutedLearnerState);
+        if (maxBallotSeen.isBefore(vote.bal())) tuples = tuples.minusAll(tuples.keySet());
         var before =
-                Optional.ofNullable(heard.get(vote.opn()))
+                Optional.ofNullable(tuples.get(vote.opn()))
                         .orElseGet(() -> new LearnerTuple(Set.of(), vote.val()));
-        return new Learner(vote.bal(), heard.plus(vote.opn(), before.hearing(sender)));
+        return new Learner(vote.bal(), tuples.plus(vote.opn(), before.addSender(sender)));
     }
 
     Learner forgetDecision(long opn) {

@@ -9,7 +9,7 @@ import java.util.List;
 interface LivenessClaims {
 
     /// A client that sends a request eventually receives a reply.
-    @When("answers")
+    @When("checksLiveness")
     record EveryRequestIsAnswered(At<Client> client) implements LeadsTo {
         @Override
         public boolean from() {

@@ -19,8 +19,8 @@ public interface MessageHandlers {
         }
 
         private Outcome<Replica> process(Replica self, Packet<MessageRequest> in) {
-            var cached = self.executor().answerTo(in.source(), in.message().seqno());
-            if (cached.isEmpty()) return skip("remembers no reply to this request");
+            var cached = self.executor().cachedReply(in.source(), in.message().seqno());
+            if (cached.isEmpty()) return skip("the reply is not cached");
             var retry = new Request(in.source(), in.message().seqno(), in.message().request());
             var reply = self.executor().app().replyToRetry(retry, cached.get());
             return to(self).send(reply.client(), new MessageReply(reply.seqno(), reply.reply()));
@@ -39,13 +39,13 @@ public interface MessageHandlers {
             var request =
                     new Request(in.source(), message.seqno(), parameters.logged(message.request()));
             if (message.request().length() > parameters.maxRequestSize()) {
-                return skip("is too long");
+                return skip("the request is too large");
             }
             if (!self.election().hasRoomFor(request, parameters)) return skip("the queue is full");
             var before = self.proposer();
-            var next = before.receiving(request, parameters);
+            var next = before.processRequest(request, parameters);
             boolean queued = next.requestQueue().size() > before.requestQueue().size();
-            if (!queued && next.equals(before)) return skip("has received it");
+            if (!queued && next.equals(before)) return skip("is a duplicate request");
             return to(self.with(Replica::proposer, next));
         }
     }
@@ -62,7 +62,7 @@ public interface MessageHandlers {
             var acceptor = self.acceptor();
             var bal = in.message().bal();
             if (!c.isReplica(in.source())) return skip("is not from a replica");
-            if (!acceptor.maxBal().isBefore(bal)) return skip("has promised this or more");
+            if (!acceptor.maxBal().isBefore(bal)) return skip("the ballot is not newer");
             long point = acceptor.logTruncationPoint();
             return to(self.with(Replica::acceptor, acceptor.promising(bal)))
                     .send(in.source(), new Message1b(bal, point, acceptor.votes()));
@@ -88,7 +88,7 @@ public interface MessageHandlers {
             }
             var acceptor = self.acceptor().truncateLog(promise.logTruncationPoint());
             return to(
-                    self.with(Replica::proposer, proposer.hearing1b(in.source(), promise))
+                    self.with(Replica::proposer, proposer.process1b(in.source(), promise))
                             .with(Replica::acceptor, acceptor));
         }
     }
@@ -145,8 +145,8 @@ public interface MessageHandlers {
             if (!self.executor().wantsVotesFor(vote.opn())) return skip("has decided");
             if (!c.isReplica(in.source())) return skip("is not from a replica");
             if (vote.bal().isBefore(learner.maxBallotSeen())) return skip("is stale");
-            if (learner.hasHeard(in.source(), vote)) return skip("has heard this vote");
-            return to(self.with(Replica::learner, learner.hearing(in.source(), vote)));
+            if (learner.hasVote(in.source(), vote)) return skip("has heard this vote");
+            return to(self.with(Replica::learner, learner.process2b(in.source(), vote)));
         }
     }
 
@@ -161,12 +161,12 @@ public interface MessageHandlers {
         private Outcome<Replica> process(Replica self, Packet<AppStateRequest> in, Local at) {
             var c = Constants.of(at, parameters);
             var executor = self.executor();
-            var wanted = in.message();
+            var request = in.message();
             if (!c.isReplica(in.source())) return skip("is not from a replica");
-            if (!executor.maxBalReflected().isAtMost(wanted.bal())) {
+            if (!executor.maxBalReflected().isAtMost(request.bal())) {
                 return skip("reflects a newer ballot");
             }
-            if (executor.opsComplete() < wanted.opn()) return skip("is behind itself");
+            if (executor.opsComplete() < request.opn()) return skip("has not executed that slot");
             return to(self).send(
                             in.source(),
                             new AppStateSupply(
@@ -187,8 +187,8 @@ public interface MessageHandlers {
         private Outcome<Replica> process(Replica self, Packet<AppStateSupply> in, Local at) {
             var c = Constants.of(at, parameters);
             if (!c.isReplica(in.source())) return skip("is not from a replica");
-            if (in.message().opn() <= self.executor().opsComplete()) return skip("is as far");
-            var next = self.adopting(in.message());
+            if (in.message().opn() <= self.executor().opsComplete()) return skip("is up to date");
+            var next = self.installState(in.message());
             if (!parameters.catchesUpQuietly()) return to(next);
             return to(next.withElection(next.election().reflectTransferredState(next.executor())));
         }
@@ -207,8 +207,8 @@ public interface MessageHandlers {
             var c = Constants.of(at, parameters);
             if (!c.isReplica(in.source())) return skip("is not from a replica");
             int sender = in.source().index();
-            var next = self.hearingHeartbeat(sender, in.message(), clock, parameters);
-            if (self.misses(in.message(), parameters.catchesUpWithVotes() ? c.quorum() : 1)
+            var next = self.processHeartbeat(sender, in.message(), clock, parameters);
+            if (self.needsStateTransfer(in.message(), parameters.catchesUpWithVotes() ? c.quorum() : 1)
                     && parameters.asksForState(sender, c.replicas().size(), clock)) {
                 var ballot = Ballot.later(in.message().bal(), self.learner().maxBallotSeen());
                 var request = new AppStateRequest(ballot, in.message().opnCkpt());
@@ -226,7 +226,7 @@ public interface MessageHandlers {
                             .send(in.source(), request);
                 }
             }
-            if (next.equals(self)) return skip("says nothing new");
+            if (next.equals(self)) return skip("the heartbeat changes nothing");
             return to(next);
         }
     }

@@ -40,7 +40,7 @@ public record Observer(
 
     @Override
     public Observer after(HostStep step) {
-        var unexpected = filter(step.sent(), packet -> !belongs(packet.message(), step.action()));
+        var unexpected = filter(step.sent(), packet -> !isExpected(packet.message(), step.action()));
         var typeNames = map(unexpected, packet -> packet.message().getClass().getSimpleName());
         boolean cached = watchCache && step.action() instanceof MessageHandlers.ReplyFromCache;
         return new Observer(
@@ -48,15 +48,15 @@ public record Observer(
                 watchCache,
                 cachedReplySent || cached,
                 requests,
-                heard(step));
+                historyAfter(step));
     }
 
-    private History heard(HostStep step) {
+    private History historyAfter(HostStep step) {
         int client = step.host().index();
-        var asked = step.sent().stream().map(Packet::message).findFirst();
+        var firstSent = step.sent().stream().map(Packet::message).findFirst();
         if (history.clients().isEmpty()) return history;
         if (step.action() instanceof ClientActions.SendRequest
-                && asked.orElse(null) instanceof MessageRequest(long seqno, var request)) {
+                && firstSent.orElse(null) instanceof MessageRequest(long seqno, var request)) {
             return seqno > requests ? history : history.invoked(lane(client, seqno), request);
         }
         return step.action() instanceof ClientActions.ReceiveReply
@@ -72,7 +72,7 @@ public record Observer(
     }
 
     /// Returns whether the action is one that may send this type of message.
-    private static boolean belongs(Message sent, Action<?> action) {
+    private static boolean isExpected(Message sent, Action<?> action) {
         return switch (sent) {
             case Message1a _ -> action instanceof SchedulerActions.MaybeEnterNewViewAndSend1a;
             case Message1b _ -> action instanceof MessageHandlers.Process1a;

@@ -123,7 +123,7 @@ public record Parameters(
     @Opaque
     List<ReplyCache> caches(ReplyCache old, List<Reply> replies) {
         if (rememberedClients > 0) return List.of(old);
-        return cacheForgets ? old.anyWith(replies) : List.of(old.with(replies));
+        return cacheForgets ? old.possibleUpdates(replies) : List.of(old.with(replies));
     }
 
     /// A round-robin scheduler also runs when there is no packet; a free one need not.

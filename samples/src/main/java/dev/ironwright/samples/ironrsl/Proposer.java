@@ -55,8 +55,8 @@ public record Proposer(
                 Election.initial(parameters));
     }
 
-    /// Takes note of a request, and queues it when it leads and has not seen it in this view.
-    Proposer receiving(Request request, Parameters parameters) {
+    /// Records a request. A leader also queues it, unless it has done so in this view.
+    Proposer processRequest(Request request, Parameters parameters) {
         var election = electionState.reflectReceivedRequest(request, parameters);
         var highest =
                 Optional.ofNullable(highestSeqnoRequestedByClientThisView.get(request.client()));
@@ -72,8 +72,8 @@ public record Proposer(
                 .with(Proposer::electionState, election);
     }
 
-    /// A request whose reply the state of the application remembers need not be noted here.
-    Proposer leavingTo(Application.State app, RequestBatch executed) {
+    /// Drops the sequence numbers of requests that the application state deduplicates.
+    Proposer dropAnsweredSeqnos(Application.State app, RequestBatch executed) {
         return with(
                 Proposer::highestSeqnoRequestedByClientThisView, unansweredSeqnos(app, executed));
     }
@@ -107,7 +107,7 @@ public record Proposer(
                 .with(Proposer::highestSeqnoRequestedByClientThisView, Map.of());
     }
 
-    Proposer hearing1b(HostId sender, Message1b promise) {
+    Proposer process1b(HostId sender, Message1b promise) {
         return with(Proposer::received1bPackets, put(received1bPackets, sender, promise));
     }
 
@@ -117,13 +117,13 @@ public record Proposer(
                         .allMatch(promise -> promise.bal().equals(maxBallotISent1a));
     }
 
-    /// A quorum has promised: proposes from the slot on that the log begins with.
+    /// A quorum has promised: proposals start at the log truncation point.
     Proposer enterPhase2(long logTruncationPoint) {
         return with(Proposer::currentState, Phase.PHASE_2)
                 .with(Proposer::nextOperationNumberToPropose, logTruncationPoint);
     }
 
-    /// False when somebody who promised has forgotten the votes for the next slot.
+    /// False if an acceptor that promised has truncated the next slot.
     boolean isAfterLogTruncationPoint() {
         return received1bPackets.values().stream()
                 .allMatch(promise -> promise.logTruncationPoint() <= nextOperationNumberToPropose);
@@ -157,7 +157,7 @@ public record Proposer(
                         && incompleteBatchTimer.filter(when -> clock >= when).isPresent();
     }
 
-    /// True when requests wait for a full batch, and no timer ends that.
+    /// True when requests wait for a full batch, and the batch timer is not running.
     boolean needsTimer() {
         return !requestQueue.isEmpty() && incompleteBatchTimer.isEmpty();
     }
@@ -186,7 +186,7 @@ public record Proposer(
         return with(Proposer::incompleteBatchTimer, Optional.of(deadline));
     }
 
-    /// In a new view it leads no more, and the requests wait with its election state.
+    /// Steps down in a new view. Pending requests remain in the election state.
     Proposer withElection(Election election) {
         var next = with(Proposer::electionState, election);
         if (!electionState.currentView().isBefore(election.currentView())) return next;

@@ -69,10 +69,10 @@ public final class Replacement {
         var votes = new TreeMap<Long, Vote>();
         for (var survivor : survivors.values()) {
             survivor.acceptor().votes().forEach((opn, vote) -> keepNewer(votes, opn, vote));
-            for (var heard : survivor.learner().unexecutedLearnerState().entrySet()) {
-                var batch = heard.getValue().candidateLearnedValue();
+            for (var slot : survivor.learner().unexecutedLearnerState().entrySet()) {
+                var batch = slot.getValue().candidateLearnedValue();
                 keepNewer(
-                        votes, heard.getKey(), new Vote(survivor.learner().maxBallotSeen(), batch));
+                        votes, slot.getKey(), new Vote(survivor.learner().maxBallotSeen(), batch));
             }
         }
         return votes;
@@ -88,12 +88,12 @@ public final class Replacement {
         for (var survivor : survivors.values()) {
             var ballot = survivor.learner().maxBallotSeen();
             if (ballot.isBefore(learner.maxBallotSeen())) continue;
-            for (var heard : survivor.learner().unexecutedLearnerState().entrySet()) {
+            for (var slot : survivor.learner().unexecutedLearnerState().entrySet()) {
                 var vote =
                         new Message2b(
-                                ballot, heard.getKey(), heard.getValue().candidateLearnedValue());
-                for (var sender : heard.getValue().received2bMessageSenders()) {
-                    learner = learner.hearing(sender, vote);
+                                ballot, slot.getKey(), slot.getValue().candidateLearnedValue());
+                for (var sender : slot.getValue().received2bMessageSenders()) {
+                    learner = learner.process2b(sender, vote);
                 }
             }
         }

@@ -47,14 +47,14 @@ public record Replica(
                 executor.opsComplete());
     }
 
-    Replica hearingHeartbeat(int sender, Heartbeat heartbeat, long clock, Parameters parameters) {
+    Replica processHeartbeat(int sender, Heartbeat heartbeat, long clock, Parameters parameters) {
         return withElection(election().processHeartbeat(sender, heartbeat, clock, parameters))
-                .with(Replica::acceptor, acceptor.hearingCheckpoint(sender, heartbeat.opnCkpt()));
+                .with(Replica::acceptor, acceptor.recordCheckpoint(sender, heartbeat.opnCkpt()));
     }
 
     /// Returns true if it needs a state transfer: its next slot is truncated and it has fewer
     /// than the given number of votes for it.
-    boolean misses(Heartbeat heartbeat, int votes) {
+    boolean needsStateTransfer(Heartbeat heartbeat, int votes) {
         long next = executor.opsComplete();
         return next < heartbeat.opnCkpt()
                 && isBehindTheLog()
@@ -69,18 +69,18 @@ public record Replica(
         return executor.opsComplete() < acceptor.logTruncationPoint();
     }
 
-    /// A batch was executed: its slot and its requests need no more attention.
-    Replica having(Executor.Executed executed) {
+    /// Discards the votes and pending requests of an executed batch.
+    Replica afterExecuting(Executor.Executed executed) {
         var app = executed.executor().app();
         return with(Replica::executor, executed.executor())
-                .with(Replica::proposer, proposer.leavingTo(app, executed.batch()))
+                .with(Replica::proposer, proposer.dropAnsweredSeqnos(app, executed.batch()))
                 .withElection(election().reflectExecutedRequestBatch(executed.batch()))
                 .with(Replica::learner, learner.forgetDecision(executor.opsComplete()));
     }
 
-    /// Another replica's state makes the votes for the slots before superfluous.
-    Replica adopting(AppStateSupply supply) {
+    /// Installs a transferred state, and discards the votes for the slots that it covers.
+    Replica installState(AppStateSupply supply) {
         return with(Replica::learner, learner.forgetOperationsBefore(supply.opn()))
-                .with(Replica::executor, executor.adopting(supply));
+                .with(Replica::executor, executor.installState(supply));
     }
 }

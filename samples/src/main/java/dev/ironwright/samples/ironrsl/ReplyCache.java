@@ -21,7 +21,7 @@ public record ReplyCache(Map<HostId, Reply> replies) {
     }
 
     /// The cached reply that answers this request: that of its client, for no older request.
-    Optional<Reply> answerTo(HostId client, long seqno) {
+    Optional<Reply> cachedReply(HostId client, long seqno) {
         return Optional.ofNullable(replies.get(client)).filter(reply -> seqno <= reply.seqno());
     }
 
@@ -35,7 +35,7 @@ public record ReplyCache(Map<HostId, Reply> replies) {
     }
 
     /// Every cache whose entries are old ones or fresh ones, each of them there or not.
-    List<ReplyCache> anyWith(List<Reply> fresh) {
+    List<ReplyCache> possibleUpdates(List<Reply> fresh) {
         var choices = new LinkedHashSet<>(List.of(EMPTY));
         for (var reply : with(fresh).replies.values()) {
             var client = reply.client();

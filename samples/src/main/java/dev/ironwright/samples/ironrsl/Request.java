@@ -25,7 +25,7 @@ public record Request(HostId client, long seqno, String request) {
         return total;
     }
 
-    /// True of two requests of one client with one number.
+    /// Returns whether both requests have the same client and sequence number.
     boolean matches(Request other) {
         return seqno == other.seqno && client.equals(other.client);
     }

@@ -28,8 +28,8 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
                 if (batch.size() == maxBatchSize) continue;
                 for (int client = 0; client < clients; client++) {
                     for (int seqno = 1; seqno <= requests; seqno++) {
-                        var asked = application.request(client, seqno);
-                        var request = new Request(new HostId("client", client), seqno, asked);
+                        var command = application.request(client, seqno);
+                        var request = new Request(new HostId("client", client), seqno, command);
                         batches.add(new RequestBatch(append(batch, request)));
                     }
                 }
@@ -43,15 +43,15 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
 
         State executing(RequestBatch batch) {
             var next = app;
-            var asked = requests;
+            var executed = requests;
             var answered = replies;
             for (var request : batch.requests()) {
                 var answer = next.answer(request);
                 next = answer.state();
-                asked = plus(asked, request);
+                executed = plus(executed, request);
                 answered = plus(answered, answer.reply());
             }
-            return new State(next, asked, answered);
+            return new State(next, executed, answered);
         }
     }
 

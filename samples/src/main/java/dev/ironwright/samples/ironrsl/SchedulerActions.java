@@ -13,12 +13,22 @@ import java.util.Optional;
 /// 0 is in [MessageHandlers].
 public interface SchedulerActions {
 
+    int ENTER_NEW_VIEW = 1;
+    int ENTER_PHASE_2 = 2;
+    int NOMINATE = 3;
+    int TRUNCATE_LOG = 4;
+    int DECIDE = 5;
+    int EXECUTE = 6;
+    int VIEW_TIMEOUT = 7;
+    int VIEW_SUSPICIONS = 8;
+    int HEARTBEAT = 9;
+
     /// Action 1: the leader of a new view starts its ballot.
     @Triggered(Trigger.AUTOMATIC)
     record MaybeEnterNewViewAndSend1a(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(1, self, () -> act(self, at));
+            return parameters.turn(ENTER_NEW_VIEW, self, () -> act(self, at));
         }
 
         private Outcome<Replica> act(Replica self, Local at) {
@@ -26,7 +36,7 @@ public interface SchedulerActions {
             var proposer = self.proposer();
             var view = self.election().currentView();
             if (!c.leads(view)) return skip("does not lead the view");
-            if (!proposer.maxBallotISent1a().isBefore(view)) return skip("has started it");
+            if (!proposer.maxBallotISent1a().isBefore(view)) return skip("has already sent 1a");
             return to(self.with(Replica::proposer, proposer.enterNewView()))
                     .broadcast(c.replicas(), new Message1a(view));
         }
@@ -37,7 +47,7 @@ public interface SchedulerActions {
     record MaybeEnterPhase2(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(2, self, () -> act(self, at));
+            return parameters.turn(ENTER_PHASE_2, self, () -> act(self, at));
         }
 
         private Outcome<Replica> act(Replica self, Local at) {
@@ -60,7 +70,7 @@ public interface SchedulerActions {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(3, self, () -> act(self, at));
+            return parameters.turn(NOMINATE, self, () -> act(self, at));
         }
 
         private Outcome<Replica> act(Replica self, Local at) {
@@ -69,7 +79,7 @@ public interface SchedulerActions {
             long opn = proposer.nextOperationNumberToPropose();
             if (proposer.currentState() != Phase.PHASE_2) return skip("is not in phase 2");
             if (!self.election().currentView().equals(proposer.maxBallotISent1a())) {
-                return skip("its view is another one");
+                return skip("its ballot is not the current view");
             }
             if (!proposer.hasQuorumOf1bs(c)) return skip("no quorum has promised");
             if (!proposer.isAfterLogTruncationPoint()) return skip("the slot was truncated");
@@ -94,7 +104,7 @@ public interface SchedulerActions {
                 return propose(
                         self, proposer.nominatingNewValue(batch, clock, parameters), batch, c);
             }
-            if (!proposer.needsTimer()) return skip("no request waits, or it may wait longer");
+            if (!proposer.needsTimer()) return skip("no batch is due");
             return to(self.with(Replica::proposer, proposer.startingTimer(clock, parameters)));
         }
 
@@ -112,13 +122,13 @@ public interface SchedulerActions {
     record TruncateLogBasedOnCheckpoints(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(4, self, () -> act(self, at));
+            return parameters.turn(TRUNCATE_LOG, self, () -> act(self, at));
         }
 
         private Outcome<Replica> act(Replica self, Local at) {
             var c = Constants.of(at, parameters);
             long opn = self.acceptor().nthHighestCheckpoint(c.quorum());
-            if (opn <= self.acceptor().logTruncationPoint()) return skip("nothing to forget");
+            if (opn <= self.acceptor().logTruncationPoint()) return skip("nothing to truncate");
             var learner = self.learner().limitedBefore(opn, parameters.maxLaggingBytes());
             return to(
                     self.with(Replica::acceptor, self.acceptor().truncateLog(opn))
@@ -131,7 +141,7 @@ public interface SchedulerActions {
     record MaybeMakeDecision(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(5, self, () -> act(self, at));
+            return parameters.turn(DECIDE, self, () -> act(self, at));
         }
 
         private Outcome<Replica> act(Replica self, Local at) {
@@ -153,7 +163,7 @@ public interface SchedulerActions {
     record MaybeExecute(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(6, self, () -> act(self));
+            return parameters.turn(EXECUTE, self, () -> act(self));
         }
 
         private Outcome<Replica> act(Replica self) {
@@ -164,10 +174,10 @@ public interface SchedulerActions {
             }
             var executed = self.executor().execute(next.get());
             var caches = parameters.caches(self.executor().replyCache(), executed.replies());
-            return oneOf(map(caches, cache -> answering(self.having(executed), cache, executed)));
+            return oneOf(map(caches, cache -> sendReplies(self.afterExecuting(executed), cache, executed)));
         }
 
-        private Outcome.Move<Replica> answering(
+        private Outcome.Move<Replica> sendReplies(
                 Replica next, ReplyCache cache, Executor.Executed executed) {
             var answers = new ArrayList<Outcome.Send>();
             for (var reply : executed.replies()) {
@@ -187,20 +197,20 @@ public interface SchedulerActions {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(7, self, () -> act(self, at));
+            return parameters.turn(VIEW_TIMEOUT, self, () -> act(self, at));
         }
 
         private Outcome<Replica> act(Replica self, Local at) {
             var election = self.election();
             if (clock < election.epochEndTime()) return skip("the epoch is not over");
             if (parameters.restsWhenIdle() && election.pendingRequests().isEmpty()) {
-                return skip("no request waits");
+                return skip("no request is pending");
             }
             if (parameters.catchesUp() && parameters.catchesUpQuietly() && self.isBehindTheLog()) {
                 return skip("is catching up");
             }
             return election.requestsReceivedPrevEpochs().isEmpty()
-                    ? to(self.withElection(election.startingAnew(clock, parameters)))
+                    ? to(self.withElection(election.resetEpoch(clock, parameters)))
                     : to(self.withElection(election.suspecting(at.index(), clock, parameters)));
         }
     }
@@ -211,7 +221,7 @@ public interface SchedulerActions {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(8, self, () -> act(self, at));
+            return parameters.turn(VIEW_SUSPICIONS, self, () -> act(self, at));
         }
 
         private Outcome<Replica> act(Replica self, Local at) {
@@ -235,12 +245,12 @@ public interface SchedulerActions {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(9, self, () -> act(self, at));
+            return parameters.turn(HEARTBEAT, self, () -> act(self, at));
         }
 
         private Outcome<Replica> act(Replica self, Local at) {
             var c = Constants.of(at, parameters);
-            if (clock < self.nextHeartbeatTime()) return skip("it is not yet time");
+            if (clock < self.nextHeartbeatTime()) return skip("no heartbeat is due");
             long next = parameters.boundedSum(clock, parameters.heartbeatPeriod());
             return to(self.with(Replica::nextHeartbeatTime, next))
                     .broadcast(c.replicas(), self.heartbeat(at.index()));

@@ -32,7 +32,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "no acceptor";
+            return "is not an acceptor";
         }
     }
 
@@ -46,7 +46,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "no acceptor";
+            return "is not an acceptor";
         }
     }
 
@@ -60,7 +60,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "no learner";
+            return "is not a learner";
         }
     }
 
@@ -74,7 +74,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "proposes for no more slots";
+            return "has reached the slot limit";
         }
     }
 
@@ -88,7 +88,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "its epochs do not end";
+            return "its view timeout is disabled";
         }
     }
 
@@ -102,7 +102,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "the last view";
+            return "is in the last view";
         }
     }
 
@@ -116,7 +116,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "no heartbeats";
+            return "its heartbeats are disabled";
         }
     }
 
@@ -130,7 +130,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "nothing to tell";
+            return "the heartbeat would change nothing";
         }
     }
 
@@ -157,7 +157,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "clients do not listen";
+            return "clients ignore replies";
         }
     }
 
@@ -167,7 +167,7 @@ public interface SearchLimits {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
             if (self.nextActionIndex() != action) return skip("it is the turn of another action");
-            if (!bounds.leavesOut(action, self)) return skip("takes its turn");
+            if (!bounds.excludes(action, self)) return skip("the bounds allow this action");
             return to(self.with(Replica::nextActionIndex, (action + 1) % Scheduling.ACTIONS));
         }
     }

@@ -45,11 +45,11 @@ record ViewChange(
                         .by(SchedulerActions.CheckForViewTimeout.class, leader.id()),
                 link(
                                 "the leader-to-be has it since before the epoch",
-                                old(leader) && pending(other))
+                                isOverdue(leader) && pending(other))
                         .by(SchedulerActions.CheckForViewTimeout.class, leader.id()),
                 link("the leader-to-be suspects the view", suspects(leader) && pending(other))
                         .by(SchedulerActions.CheckForViewTimeout.class, other.id()),
-                link("the other one has it since before the epoch", suspects(leader) && old(other))
+                link("the other one has it since before the epoch", suspects(leader) && isOverdue(other))
                         .by(SchedulerActions.CheckForViewTimeout.class, other.id()));
     }
 
@@ -82,14 +82,14 @@ record ViewChange(
         var proposer = leader.state().proposer();
         boolean own = proposer.received1bPackets().containsKey(leader.id());
         boolean both = own && proposer.received1bPackets().containsKey(other.id());
-        var ask = new Message1a(next());
+        var message = new Message1a(next());
         var promise = new Message1b(next(), SLOT, Map.of());
         return List.of(
                 link("it has sent its 1a", proposer.maxBallotISent1a().equals(next()))
-                        .byDelivery(toLeader(leader, ask)),
+                        .byDelivery(toLeader(leader, message)),
                 link("it has promised", hasPromised(leader)).byDelivery(toLeader(leader, promise)),
                 link("it has its own 1b", own)
-                        .byDelivery(new Packet<>(leader.id(), other.id(), ask)),
+                        .byDelivery(new Packet<>(leader.id(), other.id(), message)),
                 link("the other one has promised", own && hasPromised(other))
                         .byDelivery(toLeader(other, promise)),
                 link("a quorum has promised", both)
@@ -109,12 +109,12 @@ record ViewChange(
 
     private List<Link> decision() {
         boolean own = hasVoteOf(leader);
-        var ask = new Message2a(next(), SLOT, batch());
+        var message = new Message2a(next(), SLOT, batch());
         var vote = new Message2b(next(), SLOT, batch());
         return List.of(
                 link("it has voted", hasVoted(leader)).byDelivery(toLeader(leader, vote)),
                 link("it has its own 2b", own)
-                        .byDelivery(new Packet<>(leader.id(), other.id(), ask)),
+                        .byDelivery(new Packet<>(leader.id(), other.id(), message)),
                 link("the other one has voted", own && hasVoted(other))
                         .byDelivery(toLeader(other, vote)),
                 link("a quorum has voted", own && hasVoteOf(other))
@@ -151,7 +151,7 @@ record ViewChange(
         return replica.state().election().hasReceived(request());
     }
 
-    private boolean old(At<Replica> replica) {
+    private boolean isOverdue(At<Replica> replica) {
         return replica.state().election().requestsReceivedPrevEpochs().contains(request());
     }
 

@@ -42,31 +42,31 @@ public interface VoteInvariants {
         @Override
         public boolean holds() {
             var proposal = sent.message();
-            var about =
+            var received =
                     promises.stream()
                             .filter(promise -> promise.destination().equals(sent.source()))
                             .map(Packet::message)
                             .filter(promise -> promise.bal().equals(proposal.bal()))
                             .filter(promise -> promise.logTruncationPoint() <= proposal.opn())
                             .toList();
-            return permittedByNoVote(about, proposal) || permittedByNewest(about, proposal);
+            return permittedByNoVote(received, proposal) || permittedByNewest(received, proposal);
         }
 
-        private boolean permittedByNoVote(List<Message1b> about, Message2a proposal) {
-            return about.stream().filter(it -> voteOf(it, proposal.opn()).isEmpty()).count()
+        private boolean permittedByNoVote(List<Message1b> received, Message2a proposal) {
+            return received.stream().filter(it -> voteOf(it, proposal.opn()).isEmpty()).count()
                     >= bounds.quorum();
         }
 
         /// Returns whether the newest vote in some quorum of promises is for the proposed batch.
-        private boolean permittedByNewest(List<Message1b> about, Message2a proposal) {
-            return about.stream()
+        private boolean permittedByNewest(List<Message1b> received, Message2a proposal) {
+            return received.stream()
                     .flatMap(promise -> voteOf(promise, proposal.opn()).stream())
                     .filter(vote -> vote.maxVal().equals(proposal.val()))
-                    .anyMatch(newest -> notNewer(about, proposal, newest) >= bounds.quorum());
+                    .anyMatch(newest -> notNewer(received, proposal, newest) >= bounds.quorum());
         }
 
-        private static long notNewer(List<Message1b> about, Message2a proposal, Vote newest) {
-            return about.stream()
+        private static long notNewer(List<Message1b> received, Message2a proposal, Vote newest) {
+            return received.stream()
                     .filter(promise ->
                             voteOf(promise, proposal.opn()).stream()
                                     .allMatch(
@@ -180,12 +180,12 @@ public interface VoteInvariants {
         @Override
         public boolean holds() {
             var cast = vote.message();
-            var told = voteOf(promise.message(), cast.opn());
+            var reported = voteOf(promise.message(), cast.opn());
             return !promise.source().equals(vote.source())
-                    || told.isEmpty()
+                    || reported.isEmpty()
                     || promise.message().bal().isAtMost(cast.bal())
-                    || cast.bal().isBefore(told.get().maxValueBal())
-                    || told.get().equals(new Vote(cast.bal(), cast.val()));
+                    || cast.bal().isBefore(reported.get().maxValueBal())
+                    || reported.get().equals(new Vote(cast.bal(), cast.val()));
         }
     }
 

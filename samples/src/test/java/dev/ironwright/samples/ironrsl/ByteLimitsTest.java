@@ -52,7 +52,7 @@ class ByteLimitsTest {
         var proposer = Proposer.initial(0, PARAMETERS).enterNewView();
         for (int client = 0; client < 3; client++) {
             assertTrue(proposer.electionState().hasRoomFor(request(client), PARAMETERS));
-            proposer = proposer.receiving(request(client), PARAMETERS);
+            proposer = proposer.processRequest(request(client), PARAMETERS);
         }
         assertFalse(proposer.electionState().hasRoomFor(request(3), PARAMETERS));
         var batch = proposer.nextBatch(PARAMETERS).limitedTo(LIMIT);
@@ -92,7 +92,7 @@ class ByteLimitsTest {
     void laggingLearnerDropsItsOldestTruncatedVotes() {
         var learner = Learner.initial();
         for (int opn = 0; opn < 7; opn++) {
-            learner = learner.hearing(new HostId("replica", 0), new Message2b(BALLOT, opn, BATCH));
+            learner = learner.process2b(new HostId("replica", 0), new Message2b(BALLOT, opn, BATCH));
         }
         assertEquals(
                 Set.of(3L, 4L, 5L, 6L),

@@ -127,7 +127,7 @@ class IronRslTest {
         var cache = ReplyCache.EMPTY.with(List.of(oldReply));
         assertEquals(
                 Set.of(ReplyCache.EMPTY, cache, ReplyCache.EMPTY.with(List.of(newReply))),
-                Set.copyOf(cache.anyWith(List.of(newReply))));
+                Set.copyOf(cache.possibleUpdates(List.of(newReply))));
     }
 
     /// With checkpoints 3, 1 and 2, a quorum of two replicas has reached slot 2.
