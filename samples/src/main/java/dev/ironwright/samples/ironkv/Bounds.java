@@ -97,8 +97,8 @@ public record Bounds(
         return hasOutage() && moves() && gets + sets > 0;
     }
 
-    /// Whether clients ask for anything.
-    boolean asks() {
+    /// Whether clients send any requests.
+    boolean hasRequests() {
         return clients > 0 && gets + sets > 0;
     }
 
@@ -120,27 +120,27 @@ public record Bounds(
     }
 
     boolean redirectsClients() {
-        return hosts > 1 && asks() && redirects > 0;
+        return hosts > 1 && hasRequests() && redirects > 0;
     }
 
-    boolean movesUnderWay() {
-        return moves() && asks();
+    boolean movesDuringRequests() {
+        return moves() && hasRequests();
     }
 
     boolean drops() {
-        return asks() && ignores;
+        return hasRequests() && ignores;
     }
 
     boolean forges() {
         return forgeries > 0;
     }
 
-    /// Whether a host can come to have no room for another delegation.
+    /// Whether a host can reach its limit on delegations.
     boolean runsOutOfDelegations() {
         return hosts > 1 && shards > maxDelegations - 3;
     }
 
-    /// Whether a host can come to have no number left for another delegate.
+    /// Whether a host can run out of sequence numbers for `Delegate` messages.
     boolean runsOutOfSeqnos() {
         return hosts > 1 && shards > maxSeqno;
     }
@@ -170,8 +170,8 @@ public record Bounds(
     /// Returns the possible recipients of a range, including an invalid one if `careless` is
     /// set.
     public List<HostId> recipients() {
-        var stranger = new HostId("administrator", 0);
-        return careless ? append(servers(), stranger) : servers();
+        var nonHost = new HostId("administrator", 0);
+        return careless ? append(servers(), nonHost) : servers();
     }
 
     /// The highest number that a client can give to a request.
@@ -184,7 +184,7 @@ public record Bounds(
         return prepend(Optional.empty(), map(values, Optional::of));
     }
 
-    /// The ranges that differ in the keys that are used, and an empty one for the careless.
+    /// Returns the distinct ranges over `keys`, and an empty range if `careless` is set.
     public List<KeyRange> ranges() {
         var ends = new ArrayList<KeyPlus>(List.of(KeyRange.ALL.klo()));
         keys.stream().skip(1).map(KeyPlus.Key::new).forEach(ends::add);

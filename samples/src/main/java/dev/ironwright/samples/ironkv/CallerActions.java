@@ -74,7 +74,7 @@ interface CallerActions {
         @Override
         public Outcome<Caller> step(Caller self, Local at) {
             if (!bounds.outage() || self.unreachable().isPresent())
-                return skip("no outage is left");
+                return skip("the bounds exclude this outage");
             var router = self.router();
             if (router.target().equals(Optional.of(host))
                     && router.pending().orElseThrow().writes()) {

@@ -21,17 +21,17 @@ public record Client(
 
     static final Client FIRST = new Client(0, 0, 0, Optional.empty(), SingleDelivery.EMPTY);
 
-    Outcome.Move<Client> asking(KvMessage request, HostId host) {
+    Outcome.Move<Client> sendRequest(KvMessage request, HostId host) {
         return sending(with(Client::waiting, Optional.of(request)), request, host);
     }
 
-    /// The answer is a reply.
-    Client answered(HostId source) {
+    /// Completes the pending request.
+    Client receiveReply(HostId source) {
         return with(Client::waiting, Optional.empty()).with(Client::sd, sd.receiving(source));
     }
 
-    /// The answer is a redirect, so it asks again, elsewhere.
-    Outcome.Move<Client> following(Packet<Frame> in, Redirect redirect) {
+    /// Resends the pending request to the host that the redirect names.
+    Outcome.Move<Client> followRedirect(Packet<Frame> in, Redirect redirect) {
         var next =
                 with(Client::redirects, redirects + 1).with(Client::sd, sd.receiving(in.source()));
         return sending(next, waiting.orElseThrow(), redirect.host());

@@ -23,9 +23,9 @@ interface ClientActions {
     record RequestGet(int key, HostId host, Bounds bounds) implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
-            if (self.waiting().isPresent()) return skip("waits for an answer");
-            if (self.gets() == bounds.gets()) return skip("has asked for enough");
-            return self.with(Client::gets, self.gets() + 1).asking(new GetRequest(key), host);
+            if (self.waiting().isPresent()) return skip("is waiting for a reply");
+            if (self.gets() == bounds.gets()) return skip("has reached its limit on gets");
+            return self.with(Client::gets, self.gets() + 1).sendRequest(new GetRequest(key), host);
         }
     }
 
@@ -34,10 +34,10 @@ interface ClientActions {
             implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
-            if (self.waiting().isPresent()) return skip("waits for an answer");
-            if (self.sets() == bounds.sets()) return skip("has written enough");
+            if (self.waiting().isPresent()) return skip("is waiting for a reply");
+            if (self.sets() == bounds.sets()) return skip("has reached its limit on sets");
             return self.with(Client::sets, self.sets() + 1)
-                    .asking(new SetRequest(key, value), host);
+                    .sendRequest(new SetRequest(key, value), host);
         }
     }
 
@@ -45,15 +45,15 @@ interface ClientActions {
     record ReceiveAnswer(Bounds bounds) implements Receive<Client, Frame> {
         @Override
         public Outcome<Client> step(Client self, Packet<Frame> in, Local at) {
-            if (!(in.message() instanceof SingleMessage message)) return skip("only answers count");
-            if (!self.sd().isNext(in.source(), message)) return skip("not the next one");
-            if (self.waiting().isEmpty()) return skip("waits for nothing");
+            if (!(in.message() instanceof SingleMessage message)) return skip("has no payload");
+            if (!self.sd().isNext(in.source(), message)) return skip("is out of sequence");
+            if (self.waiting().isEmpty()) return skip("is not waiting for a reply");
             var ack = new Ack(message.seqno());
             return switch (message.m()) {
-                case Reply _ -> to(self.answered(in.source())).send(in.source(), ack);
+                case Reply _ -> to(self.receiveReply(in.source())).send(in.source(), ack);
                 case Redirect redirect when self.redirects() < bounds.redirects() ->
-                        self.following(in, redirect).send(in.source(), ack);
-                case Redirect _ -> skip("has followed enough redirects");
+                        self.followRedirect(in, redirect).send(in.source(), ack);
+                case Redirect _ -> skip("has reached its limit on redirects");
                 case GetRequest _,
                         SetRequest _,
                         Shard _,
@@ -63,7 +63,7 @@ interface ClientActions {
                         KvMessage.Transaction _,
                         KvMessage.TransactionReply _,
                         KvMessage.Busy _ ->
-                        skip("not for clients");
+                        skip("is not a reply or a redirect");
             };
         }
     }
@@ -73,7 +73,7 @@ interface ClientActions {
             implements HostAction<Administrator> {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {
-            if (self.shards() == bounds.shards()) return skip("has moved enough");
+            if (self.shards() == bounds.shards()) return skip("has no shard move left");
             return self.with(Administrator::shards, self.shards() + 1)
                     .sending(new Shard(range, recipient), host);
         }
@@ -83,7 +83,7 @@ interface ClientActions {
     record Forge(KeyRange range, HostId host, Bounds bounds) implements HostAction<Administrator> {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {
-            if (self.forgeries() == bounds.forgeries()) return skip("has forged enough");
+            if (self.forgeries() == bounds.forgeries()) return skip("has no forgery left");
             return self.with(Administrator::forgeries, self.forgeries() + 1)
                     .sending(new Delegate(range, Hashtable.EMPTY), host);
         }

@@ -40,7 +40,7 @@ public record DelegationMap(List<Low> lows) {
                 .host();
     }
 
-    /// Whether every key of the range, also those that nobody has used, belongs to this host.
+    /// Whether every key of the range, used or not, belongs to this host.
     public boolean delegatesAll(KeyRange range, HostId host) {
         return owner(range.klo()).equals(host)
                 && lows.stream()

@@ -38,11 +38,11 @@ public record Deliveries(
 
     @Override
     public Deliveries after(HostStep step) {
-        if (step.host().role().equals("caller")) return with(Deliveries::history, called(step));
-        return step.host().role().equals("client") ? heard(step) : delivered(step);
+        if (step.host().role().equals("caller")) return with(Deliveries::history, recordCallerStep(step));
+        return step.host().role().equals("client") ? recordClientStep(step) : delivered(step);
     }
 
-    private History called(HostStep step) {
+    private History recordCallerStep(HostStep step) {
         int caller = step.host().index();
         if (step.action() instanceof CallerActions.Call call) {
             var proposal = Optional.of(step.host().toString()).filter(_ -> call.writes());
@@ -57,7 +57,7 @@ public record Deliveries(
         return history;
     }
 
-    private Deliveries heard(HostStep step) {
+    private Deliveries recordClientStep(HostStep step) {
         if (history.clients().isEmpty()) return this;
         int client = step.host().index();
         var next =
@@ -71,14 +71,14 @@ public record Deliveries(
                                             .<KeyValueMap.Call>map(
                                                     it -> new KeyValueMap.Put(set.key(), it))
                                             .orElse(new KeyValueMap.Remove(set.key())));
-                    case ClientActions.ReceiveAnswer _ -> answered(client, step);
+                    case ClientActions.ReceiveAnswer _ -> recordReply(client, step);
                     default -> history;
                 };
         return with(Deliveries::history, next);
     }
 
     /// Records a reply in the history: the value for a get, and `DONE` for a set.
-    private History answered(int client, HostStep step) {
+    private History recordReply(int client, HostStep step) {
         if (!(step.received().orElseThrow().message() instanceof SingleMessage message)
                 || !(message.m() instanceof KvMessage.Reply(int _, var value))) return history;
         var pending = history.clients().get(client).pending();
@@ -93,13 +93,13 @@ public record Deliveries(
         }
         if (!(step.action() instanceof HostActions.ReceivePacket)) return this;
         var packet = step.received().orElseThrow();
-        if (!isOfNote(packet)) return this;
+        if (!isAckOrDelegate(packet)) return this;
         return once.contains(packet)
                 ? with(Deliveries::again, plus(again, packet))
                 : with(Deliveries::once, plus(once, packet));
     }
 
-    private static boolean isOfNote(Packet<?> packet) {
+    private static boolean isAckOrDelegate(Packet<?> packet) {
         return packet.message() instanceof Ack
                 || packet.message() instanceof SingleMessage message
                         && message.m() instanceof Delegate;

@@ -23,9 +23,9 @@ interface DeliveryInvariants {
             var unAcked = state.unAcked();
             return unAcked.stream().allMatch(message -> message.dst().equals(destination))
                     && IntStream.range(0, unAcked.size())
-                            .allMatch(place ->
-                                    unAcked.get(place).seqno()
-                                            == state.numPacketsAcked() + 1 + place);
+                            .allMatch(i ->
+                                    unAcked.get(i).seqno()
+                                            == state.numPacketsAcked() + 1 + i);
         }
     }
 
@@ -81,7 +81,7 @@ interface DeliveryInvariants {
             return !packet.source().equals(sender.id())
                     || packet.message().seqno()
                             <= sender.state().sd().to(packet.destination()).highestSeqno()
-                    || hasLeft(packet.destination(), sender.id(), acks);
+                    || hasEndedSession(packet.destination(), sender.id(), acks);
         }
     }
 
@@ -103,7 +103,7 @@ interface DeliveryInvariants {
         public boolean holds() {
             return !ack.source().equals(receiver.id())
                     || ack.message().seqno() <= receiver.state().sd().tombstone(ack.destination())
-                    || hasLeft(ack.destination(), receiver.id(), acks);
+                    || hasEndedSession(ack.destination(), receiver.id(), acks);
         }
     }
 
@@ -125,22 +125,22 @@ interface DeliveryInvariants {
         public boolean holds() {
             int before = host.before().sd().tombstone(source);
             int after = host.after().sd().tombstone(source);
-            var taken = host.after().receivedPacket();
-            if (taken.isEmpty()
-                    || taken.equals(host.before().receivedPacket())
-                    || !taken.get().source().equals(source)) {
+            var buffered = host.after().receivedPacket();
+            if (buffered.isEmpty()
+                    || buffered.equals(host.before().receivedPacket())
+                    || !buffered.get().source().equals(source)) {
                 boolean discarded =
                         source.role().equals("client")
                                 && !host.after().sd().receiveState().containsKey(source)
                                 && !host.after().sd().sendState().containsKey(source);
                 return after == before || discarded;
             }
-            return after == before + 1 && taken.get().message().seqno() == after;
+            return after == before + 1 && buffered.get().message().seqno() == after;
         }
     }
 
     /// Returns whether the client has sent its end-of-session acknowledgement to the host.
-    private static boolean hasLeft(HostId client, HostId host, Packets<Ack> acks) {
+    private static boolean hasEndedSession(HostId client, HostId host, Packets<Ack> acks) {
         return acks.all().contains(new Packet<>(client, host, new Ack(Ack.END_OF_SESSION)));
     }
 }

@@ -19,9 +19,9 @@ interface Goals {
             implements Reachable {
         @Override
         public boolean holds() {
-            return first.message().m() instanceof Delegate there
+            return first.message().m() instanceof Delegate initial
                     && second.message().m() instanceof Delegate onward
-                    && there.range().contains(key)
+                    && initial.range().contains(key)
                     && onward.range().contains(key)
                     && first.destination().equals(second.source())
                     && second.destination().equals(owner.id())
@@ -62,7 +62,7 @@ interface Goals {
     }
 
     /// A host sends a client to another host, which does not own the key yet.
-    @When("movesUnderWay")
+    @When("movesDuringRequests")
     record RedirectRunsAhead(Packet<SingleMessage> packet, At<Host> host) implements Reachable {
         @Override
         public boolean holds() {
@@ -117,8 +117,8 @@ interface Goals {
     record HostIsFull(At<Host> host, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
-            var taken = host.state().receivedPacket().map(packet -> packet.message().m());
-            return taken.filter(m -> m instanceof Delegate || m instanceof Shard).isPresent()
+            var buffered = host.state().receivedPacket().map(packet -> packet.message().m());
+            return buffered.filter(m -> m instanceof Delegate || m instanceof Shard).isPresent()
                     && host.state().numDelegations() == bounds.maxDelegations() - 2;
         }
     }

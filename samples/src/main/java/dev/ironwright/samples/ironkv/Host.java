@@ -52,7 +52,7 @@ public record Host(
                 .with(Host::numDelegations, numDelegations + 1);
     }
 
-    /// Notes a request that it has executed, where it remembers them.
+    /// Records an executed request if `remembersRequests` is set.
     Host executing(AppRequest request, Bounds bounds) {
         if (!bounds.remembersRequests()) return this;
         var requests = ImmutableSet.<AppRequest>builder().addAll(receivedRequests).add(request);

@@ -20,7 +20,7 @@ interface HostActions {
     record ReceivePacket(Bounds bounds) implements Receive<Host, Frame> {
         @Override
         public Outcome<Host> step(Host self, Packet<Frame> in, Local at) {
-            if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not its turn");
+            if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not scheduled");
             var host = self.with(Host::turn, bounds.scheduler().after(self.turn()));
             if (self.receivedPacket().isPresent()) {
                 return host.equals(self) ? skip("has a message to process first") : to(host);
@@ -66,8 +66,8 @@ interface HostActions {
     record TimeoutReceive(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (bounds.scheduler() == Scheduler.FREE) return skip("does what it likes anyway");
-            if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not its turn");
+            if (bounds.scheduler() == Scheduler.FREE) return skip("round-robin is disabled");
+            if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not scheduled");
             return to(self.with(Host::turn, bounds.scheduler().after(self.turn())));
         }
     }
@@ -77,17 +77,17 @@ interface HostActions {
     record ProcessReceivedPacket(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (!bounds.scheduler().allows(self.turn(), Turn.PROCESS)) return skip("not its turn");
+            if (!bounds.scheduler().allows(self.turn(), Turn.PROCESS)) return skip("not scheduled");
             var host = self.with(Host::turn, bounds.scheduler().after(self.turn()));
             var received = self.receivedPacket();
             if (received.isEmpty()) {
-                return host.equals(self) ? skip("has taken no message") : to(host);
+                return host.equals(self) ? skip("has no buffered message") : to(host);
             }
             var processing = new Processing(host, received.get(), at, bounds);
             if (!processing.shouldProcess()) {
                 return host.equals(self) ? skip("has no room for more delegations") : to(host);
             }
-            return oneOf(processing.moves());
+            return oneOf(processing.transitions());
         }
     }
 
@@ -96,7 +96,7 @@ interface HostActions {
     record NoReceive(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (!bounds.scheduler().allows(self.turn(), Turn.RESEND)) return skip("not its turn");
+            if (!bounds.scheduler().allows(self.turn(), Turn.RESEND)) return skip("not scheduled");
             int count = (self.turn().resendCount() + 1) % bounds.resendEvery();
             var next = bounds.scheduler().after(self.turn());
             var host = to(self.with(Host::turn, new Turn(next.nextActionIndex(), count)));

@@ -6,7 +6,7 @@ import dev.ironwright.samples.ironkv.KeyPlus.KeyZero;
 /// The half-open key range `[klo, khi)`, which is the unit of delegation.
 public record KeyRange(KeyPlus klo, KeyPlus khi) {
 
-    /// From one end to the other.
+    /// The range of all keys.
     public static final KeyRange ALL = new KeyRange(new KeyZero(), new KeyInf());
 
     /// No key at all.

@@ -45,7 +45,7 @@ record Placement(Hosts<Host> hosts, List<Packet<SingleMessage>> inFlight) {
         return hosts.stream().filter(host -> claims(host, key)).toList();
     }
 
-    /// Whether a host owns the key, or is about to: it has taken the delegate that says so.
+    /// Whether a host owns the key, or has buffered a `Delegate` message for it.
     static boolean claims(At<Host> host, int key) {
         return host.state().owns(host.id(), key) || isAboutToOwn(host, key);
     }

@@ -39,7 +39,7 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
     }
 
     /// Returns the possible transitions, each of which clears the buffer.
-    List<Outcome.Move<Host>> moves() {
+    List<Outcome.Move<Host>> transitions() {
         return switch (in.message().m()) {
             case GetRequest get -> get(get);
             case SetRequest set -> set(set);
@@ -52,10 +52,10 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
     }
 
     private Outcome.Move<Host> ignore() {
-        return Outcome.to(done(self));
+        return Outcome.to(clearBuffer(self));
     }
 
-    private static Host done(Host host) {
+    private static Host clearBuffer(Host host) {
         return host.with(Host::receivedPacket, Optional.empty());
     }
 
@@ -122,19 +122,19 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         }
         var sending = changed.sd().send(in.source(), answer, bounds.maxSeqno());
         if (sending.isEmpty()) return List.of(ignore());
-        var answered = sent(changed, in.source(), sending.get());
+        var answered = sendReliably(changed, in.source(), sending.get());
         return bounds.ignores() ? List.of(answered, ignore()) : List.of(answered);
     }
 
-    private static Outcome.Move<Host> sent(Host from, HostId to, SingleDelivery.Sending sending) {
-        return Outcome.to(done(from.with(Host::sd, sending.sender()))).send(to, sending.message());
+    private static Outcome.Move<Host> sendReliably(Host from, HostId to, SingleDelivery.Sending sending) {
+        return Outcome.to(clearBuffer(from.with(Host::sd, sending.sender()))).send(to, sending.message());
     }
 
     private Outcome.Move<Host> delegate(Delegate delegate) {
         if (!isHost(in.source())) return ignore();
         var map = self.delegationMap().delegating(delegate.range(), at.self());
         var table = self.h().without(delegate.range()).plus(delegate.table());
-        return Outcome.to(done(self.delegating(map, table)));
+        return Outcome.to(clearBuffer(self.delegating(map, table)));
     }
 
     private Outcome.Move<Host> shard(Shard shard) {
@@ -149,10 +149,10 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         if (!table.fitsInMessage()) return ignore();
         var sending = self.sd().send(recipient, new Delegate(range, table), bounds.maxSeqno());
         if (sending.isEmpty()) {
-            return Outcome.to(done(self.delegating(self.delegationMap(), self.h())));
+            return Outcome.to(clearBuffer(self.delegating(self.delegationMap(), self.h())));
         }
         var map = self.delegationMap().delegating(range, recipient);
-        return sent(self.delegating(map, self.h().without(range)), recipient, sending.get());
+        return sendReliably(self.delegating(map, self.h().without(range)), recipient, sending.get());
     }
 
     private boolean isHost(HostId host) {

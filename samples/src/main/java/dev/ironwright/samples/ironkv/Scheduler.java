@@ -10,7 +10,7 @@ public enum Scheduler {
     /// not.
     ROUND_ROBIN;
 
-    /// How many actions go round.
+    /// The number of actions in a round.
     static final int ACTIONS = 3;
 
     /// A host's position in the round-robin schedule.

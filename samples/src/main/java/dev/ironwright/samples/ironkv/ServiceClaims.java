@@ -117,10 +117,10 @@ interface ServiceClaims {
         @Override
         public boolean holds() {
             return table.requests().stream()
-                    .allMatch(request -> sent.messages().anyMatch(it -> asks(it, request)));
+                    .allMatch(request -> sent.messages().anyMatch(it -> carries(it, request)));
         }
 
-        private static boolean asks(SingleMessage message, AppRequest request) {
+        private static boolean carries(SingleMessage message, AppRequest request) {
             return message.seqno() == request.seqno()
                     && switch (request) {
                         case AppGet get -> message.m().equals(new GetRequest(get.key()));

@@ -26,7 +26,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
     /// A newly numbered message and the sender's updated delivery state.
     record Sending(SingleDelivery sender, SingleMessage message) {}
 
-    /// The number of the last message taken from this source.
+    /// The number of the last message received from this source.
     public int tombstone(HostId source) {
         return receiveState.getOrDefault(source, 0);
     }
@@ -36,7 +36,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
         return sendState.getOrDefault(destination, AckState.EMPTY);
     }
 
-    /// Gives the message the next number; refuses when there is none.
+    /// Assigns the next sequence number, or returns empty if they are exhausted.
     Optional<Sending> send(HostId destination, KvMessage m, int maxSeqno) {
         int seqno = to(destination).highestSeqno() + 1;
         if (seqno > maxSeqno) {
@@ -52,12 +52,12 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
         return message.seqno() == tombstone(source) + 1;
     }
 
-    /// Whether this message was taken from that source before.
+    /// Whether this message was already received from that source.
     boolean isDuplicate(HostId source, SingleMessage message) {
         return message.seqno() <= tombstone(source);
     }
 
-    /// After the next message from this source is taken.
+    /// Records the receipt of the next message from this source.
     SingleDelivery receiving(HostId source) {
         return new SingleDelivery(
                 PersistentMaps.copyOf(receiveState).plus(source, tombstone(source) + 1), sendState);
@@ -75,7 +75,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
                 : this;
     }
 
-    /// Everything that is to be sent again.
+    /// Returns the unacknowledged messages to all destinations.
     ImmutableList<SingleMessage> unAcked() {
         var all = ImmutableList.<SingleMessage>builder();
         for (var state : sendState.values()) {

@@ -40,7 +40,7 @@ public final class Visitor implements Conversation<Frame> {
     private Optional<Shard> shard = Optional.empty();
 
     /// The range's owner before the move.
-    private Optional<HostId> giver = Optional.empty();
+    private Optional<HostId> previousOwner = Optional.empty();
 
     public Visitor(HostId self, List<HostId> hosts) {
         this.hosts = List.copyOf(hosts);
@@ -50,7 +50,7 @@ public final class Visitor implements Conversation<Frame> {
     @Override
     public List<Packet<Frame>> ask(String request) {
         shard = Optional.empty();
-        giver = Optional.empty();
+        previousOwner = Optional.empty();
         plainWrite = KeyValueRequest.parse(request).filter(KeyValueRequest::writes);
         if (plainWrite.isPresent()) {
             var it = plainWrite.get();
@@ -147,7 +147,7 @@ public final class Visitor implements Conversation<Frame> {
     private Optional<String> continueMove(HostId source, int key, List<Packet<Frame>> packets) {
         var recipient = shard.get().recipient();
         if (source.equals(recipient)) return Optional.of(recipient + " has " + shard.get().range());
-        if (giver.equals(Optional.of(source))) {
+        if (previousOwner.equals(Optional.of(source))) {
             return Optional.of(
                     source
                             + " keeps "
@@ -155,18 +155,18 @@ public final class Visitor implements Conversation<Frame> {
                             + ": not all of it is there, or it is too large");
         }
         // Messages are processed in order, so the next reply shows whether the range has moved.
-        giver = Optional.of(source);
+        previousOwner = Optional.of(source);
         router = router.readAfter(source, shard.get(), key, packets);
         return Optional.empty();
     }
 
-    private String text(KvMessage question, KvMessage message) {
+    private String text(KvMessage request, KvMessage message) {
         if (message instanceof TransactionReply reply) return reply.text();
         if (message instanceof Reply reply) {
             return reply.value().map(String::valueOf).orElse("nothing");
         }
         var before = ((BytesReply) message).before();
         if (plainWrite.isPresent()) return plainWrite.get().reply(before);
-        return (question instanceof BytesRequest write ? write.value() : before).orElse("nothing");
+        return (request instanceof BytesRequest write ? write.value() : before).orElse("nothing");
     }
 }
