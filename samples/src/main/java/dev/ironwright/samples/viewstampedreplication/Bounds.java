@@ -35,8 +35,8 @@ public record Bounds(
         return HostId.of(Replica.class, view % replicas);
     }
 
-    /// Whether this replica leads the view that it is in.
-    boolean leads(Replica replica, HostId id) {
+    /// Whether this replica has status normal and is the primary of its view.
+    boolean isPrimary(Replica replica, HostId id) {
         return replica.status() == Status.NORMAL && primary(replica.view()).equals(id);
     }
 }

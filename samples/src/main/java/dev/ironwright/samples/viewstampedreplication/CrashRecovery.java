@@ -23,9 +23,9 @@ interface CrashRecovery {
     record ReceiveRecovery(Bounds bounds) implements Receive<Replica, Recovery> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Recovery> in, Local at) {
-            if (!self.isNormal()) return skip("takes part in no view");
+            if (!self.isNormal()) return skip("its status is not normal");
             var known =
-                    bounds.leads(self, at.self())
+                    bounds.isPrimary(self, at.self())
                             ? Optional.of(new Known(self.log(), self.commit()))
                             : Optional.<Known>empty();
             return to(self).send(
@@ -44,10 +44,10 @@ interface CrashRecovery {
                             .filter(it -> it.nonce() == self.nonce())
                             .filter(it -> isLatest(it, in))
                             .flatMap(
-                                    it -> it.known().stream().map(known -> taking(self, it, known)))
+                                    it -> it.known().stream().map(known -> recoverFrom(self, it, known)))
                             .distinct()
                             .toList();
-            if (states.isEmpty()) return skip("has not heard from f+1 and their primary");
+            if (states.isEmpty()) return skip("needs f+1 responses, one from the primary");
             return oneOf(states.stream().map(Outcome::to).toList());
         }
 
@@ -58,8 +58,8 @@ interface CrashRecovery {
             return quorum.size() > bounds.f();
         }
 
-        private static Replica taking(Replica self, RecoveryResponse from, Known known) {
-            return self.entering(from.view(), known.log(), known.commit());
+        private static Replica recoverFrom(Replica self, RecoveryResponse from, Known known) {
+            return self.enterView(from.view(), known.log(), known.commit());
         }
     }
 }

@@ -39,8 +39,8 @@ interface Goals {
     record TwoViewsAtOnce(At<Replica> one, At<Replica> other, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
-            return bounds.leads(one.state(), one.id())
-                    && bounds.leads(other.state(), other.id())
+            return bounds.isPrimary(one.state(), one.id())
+                    && bounds.isPrimary(other.state(), other.id())
                     && one.state().view() < other.state().view();
         }
     }

@@ -28,7 +28,7 @@ interface NormalOperation {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Request> in, Local at) {
             var operation = in.message().operation();
-            if (!bounds.leads(self, at.self())) return skip("is not the primary of a view");
+            if (!bounds.isPrimary(self, at.self())) return skip("is not the primary of a view");
             if (self.hasSeen(operation)) return skip("has seen this request, or a later one");
             var next = self.appending(operation);
             return to(next).broadcast(
@@ -42,7 +42,7 @@ interface NormalOperation {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Prepare> in, Local at) {
             var prepare = in.message();
-            if (!self.isNormal()) return skip("takes part in no view");
+            if (!self.isNormal()) return skip("its status is not normal");
             if (prepare.view() != self.view()) return skip("is in another view");
             if (prepare.needs() > self.opNumber()) return skip("lacks earlier operations");
             if (prepare.opNumber() <= self.opNumber()) {
@@ -58,7 +58,7 @@ interface NormalOperation {
     record CommitNext(Bounds bounds) implements ReadInbox<Replica, PrepareOk> {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<PrepareOk> in, Local at) {
-            if (!bounds.leads(self, at.self())) return skip("is not the primary of a view");
+            if (!bounds.isPrimary(self, at.self())) return skip("is not the primary of a view");
             if (self.commit() == self.opNumber()) return skip("has executed its whole log");
             int next = self.commit() + 1;
             var backups = in.sources(ok -> ok.view() == self.view() && ok.opNumber() >= next);
@@ -75,7 +75,7 @@ interface NormalOperation {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Commit> in, Local at) {
             var commit = in.message();
-            if (!self.isNormal()) return skip("takes part in no view");
+            if (!self.isNormal()) return skip("its status is not normal");
             if (commit.view() != self.view()) return skip("is in another view");
             if (commit.commit() <= self.commit()) return skip("has executed this");
             if (commit.needs() > self.opNumber()) return skip("lacks some of these operations");

@@ -34,7 +34,7 @@ interface Pictures {
         private Shape role() {
             return switch (replica.state().status()) {
                 case NORMAL ->
-                        bounds.leads(replica.state(), replica.id())
+                        bounds.isPrimary(replica.state(), replica.id())
                                 ? box("PRIMARY").colour(Colour.BLUE).strong()
                                 : box("BACKUP").colour(Colour.GRAY);
                 case VIEW_CHANGE -> box("VIEW CHANGE").colour(Colour.ORANGE);

@@ -59,14 +59,14 @@ public record Replica(
         return with(Replica::commit, Math.max(commit, opNumber));
     }
 
-    Replica changingTo(int next) {
+    Replica startViewChange(int next) {
         return with(Replica::status, Status.VIEW_CHANGE).with(Replica::view, next);
     }
 
-    /// Takes part in this view, with the log of its primary. What it has executed stays executed.
-    Replica entering(int next, List<Operation> theLog, int committed) {
+    /// Enters a view with its primary's log. The commit number never decreases.
+    Replica enterView(int next, List<Operation> newLog, int committed) {
         int later = Math.max(commit, committed);
-        return new Replica(Status.NORMAL, next, next, theLog, later, nonce);
+        return new Replica(Status.NORMAL, next, next, newLog, later, nonce);
     }
 
     Replica crashed() {

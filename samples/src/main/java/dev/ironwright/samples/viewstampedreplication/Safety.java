@@ -22,11 +22,11 @@ interface Safety {
     record CommittedSurvives(Packet<Reply> reply, Packet<StartView> start) implements Invariant {
         @Override
         public boolean holds() {
-            var told = reply.message();
+            var response = reply.message();
             var log = start.message().log();
-            return start.message().view() <= told.view()
-                    || told.result() <= log.size()
-                            && log.get(told.result() - 1).equals(told.operation());
+            return start.message().view() <= response.view()
+                    || response.result() <= log.size()
+                            && log.get(response.result() - 1).equals(response.operation());
         }
     }
 
@@ -53,12 +53,12 @@ interface Safety {
     record LogsOfAViewAgree(At<Replica> one, At<Replica> other) implements Invariant {
         @Override
         public boolean holds() {
-            var mine = one.state();
-            var yours = other.state();
-            return mine.isRecovering()
-                    || yours.isRecovering()
-                    || mine.lastNormal() != yours.lastNormal()
-                    || mine.agreesWith(yours, Math.min(mine.opNumber(), yours.opNumber()));
+            var first = one.state();
+            var second = other.state();
+            return first.isRecovering()
+                    || second.isRecovering()
+                    || first.lastNormal() != second.lastNormal()
+                    || first.agreesWith(second, Math.min(first.opNumber(), second.opNumber()));
         }
     }
 

@@ -15,14 +15,14 @@ interface StateTransfer {
     record AskForState(Bounds bounds) implements Receive<Replica, FromPrimary> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<FromPrimary> in, Local at) {
-            var news = in.message();
+            var message = in.message();
             if (!bounds.stateTransfer()) return skip("there is no state transfer");
-            if (!self.isNormal()) return skip("takes part in no view");
-            if (news.view() < self.view()) return skip("is in a later view");
-            if (news.view() > self.view()) {
-                return to(self).send(in.source(), new GetState(news.view(), self.commit()));
+            if (!self.isNormal()) return skip("its status is not normal");
+            if (message.view() < self.view()) return skip("is in a later view");
+            if (message.view() > self.view()) {
+                return to(self).send(in.source(), new GetState(message.view(), self.commit()));
             }
-            if (news.needs() <= self.opNumber()) return skip("has what this needs");
+            if (message.needs() <= self.opNumber()) return skip("is not missing any operation");
             return to(self).send(in.source(), new GetState(self.view(), self.opNumber()));
         }
     }
@@ -31,14 +31,14 @@ interface StateTransfer {
     record ReceiveGetState() implements Receive<Replica, GetState> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<GetState> in, Local at) {
-            var ask = in.message();
-            if (!self.isNormal()) return skip("takes part in no view");
-            if (ask.view() != self.view()) return skip("is in another view");
-            if (ask.after() >= self.opNumber()) return skip("has no more than that");
-            var rest = List.copyOf(self.log().subList(ask.after(), self.opNumber()));
+            var request = in.message();
+            if (!self.isNormal()) return skip("its status is not normal");
+            if (request.view() != self.view()) return skip("is in another view");
+            if (request.after() >= self.opNumber()) return skip("has no later operations");
+            var rest = List.copyOf(self.log().subList(request.after(), self.opNumber()));
             return to(self).send(
                             in.source(),
-                            new NewState(self.view(), ask.after(), rest, self.commit()));
+                            new NewState(self.view(), request.after(), rest, self.commit()));
         }
     }
 
@@ -48,12 +48,12 @@ interface StateTransfer {
         @Override
         public Outcome<Replica> step(Replica self, Packet<NewState> in, Local at) {
             var state = in.message();
-            if (!self.isNormal()) return skip("takes part in no view");
+            if (!self.isNormal()) return skip("its status is not normal");
             if (state.view() < self.view()) return skip("is in a later view");
             int kept = state.view() == self.view() ? self.opNumber() : self.commit();
-            if (state.after() != kept) return skip("does not follow on what it has");
+            if (state.after() != kept) return skip("does not extend its log");
             var log = concat(self.log().subList(0, kept), state.rest());
-            return to(self.entering(state.view(), log, state.commit()));
+            return to(self.enterView(state.view(), log, state.commit()));
         }
     }
 }

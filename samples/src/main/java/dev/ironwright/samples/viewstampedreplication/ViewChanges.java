@@ -19,10 +19,10 @@ interface ViewChanges {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
             if (self.isRecovering()) return skip("is recovering");
-            if (bounds.leads(self, at.self())) return skip("is the primary itself");
+            if (bounds.isPrimary(self, at.self())) return skip("is the primary itself");
             if (self.view() == bounds.lastView()) return skip("this is the last view");
             int next = self.view() + 1;
-            return to(self.changingTo(next)).broadcast(at.peers(), new StartViewChange(next));
+            return to(self.startViewChange(next)).broadcast(at.peers(), new StartViewChange(next));
         }
     }
 
@@ -32,8 +32,8 @@ interface ViewChanges {
         public Outcome<Replica> step(Replica self, Packet<ToNewView> in, Local at) {
             int next = in.message().view();
             if (self.isRecovering()) return skip("is recovering");
-            if (next <= self.view()) return skip("has come to this view, or a later one");
-            return to(self.changingTo(next)).broadcast(at.peers(), new StartViewChange(next));
+            if (next <= self.view()) return skip("is in this view or a later one");
+            return to(self.startViewChange(next)).broadcast(at.peers(), new StartViewChange(next));
         }
     }
 
@@ -43,7 +43,7 @@ interface ViewChanges {
         public Outcome<Replica> step(Replica self, Inbox<StartViewChange> in, Local at) {
             if (self.status() != Status.VIEW_CHANGE) return skip("is not changing views");
             var others = in.sources(start -> start.view() == self.view());
-            if (others.size() < bounds.f()) return skip("too few others want this view");
+            if (others.size() < bounds.f()) return skip("too few StartViewChange messages");
             return to(self).send(
                             bounds.primary(self.view()),
                             new DoViewChange(
@@ -57,19 +57,19 @@ interface ViewChanges {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<DoViewChange> in, Local at) {
             if (self.status() != Status.VIEW_CHANGE) return skip("is not changing views");
-            if (!bounds.primary(self.view()).equals(at.self())) return skip("does not lead it");
+            if (!bounds.primary(self.view()).equals(at.self())) return skip("is not the new primary");
             var sent = in.stream().filter(it -> it.message().view() == self.view()).toList();
             var quorums = quorums(sent, bounds.f() + 1);
-            if (quorums.isEmpty()) return skip("too few have sent their logs");
+            if (quorums.isEmpty()) return skip("too few DoViewChange messages");
             return oneOf(
                     quorums.stream()
-                            .map(quorum -> begun(self, quorum))
+                            .map(quorum -> startView(self, quorum))
                             .distinct()
-                            .map(next -> answering(self, next, at))
+                            .map(next -> announceView(self, next, at))
                             .toList());
         }
 
-        private static Replica begun(Replica self, List<DoViewChange> quorum) {
+        private static Replica startView(Replica self, List<DoViewChange> quorum) {
             var best =
                     quorum.stream()
                             .max(
@@ -77,10 +77,10 @@ interface ViewChanges {
                                             .thenComparingInt(it -> it.log().size()))
                             .orElseThrow();
             int commit = quorum.stream().mapToInt(DoViewChange::commit).max().orElseThrow();
-            return self.entering(self.view(), best.log(), commit);
+            return self.enterView(self.view(), best.log(), commit);
         }
 
-        private static Outcome.Move<Replica> answering(Replica self, Replica next, Local at) {
+        private static Outcome.Move<Replica> announceView(Replica self, Replica next, Local at) {
             var start = new StartView(next.view(), next.log(), next.commit());
             var move = Outcome.to(next).broadcast(at.peers(), start);
             for (int done = self.commit() + 1; done <= next.executed(); done++) {
@@ -114,9 +114,9 @@ interface ViewChanges {
         public Outcome<Replica> step(Replica self, Packet<StartView> in, Local at) {
             var start = in.message();
             if (self.isRecovering()) return skip("is recovering");
-            if (start.view() < self.view()) return skip("has come to a later view");
-            if (start.view() == self.lastNormal()) return skip("has taken part in this view");
-            var move = to(self.entering(start.view(), start.log(), start.commit()));
+            if (start.view() < self.view()) return skip("the view is stale");
+            if (start.view() == self.lastNormal()) return skip("has already started this view");
+            var move = to(self.enterView(start.view(), start.log(), start.commit()));
             if (start.commit() == start.log().size()) return move;
             return move.send(in.source(), new PrepareOk(start.view(), start.log().size()));
         }

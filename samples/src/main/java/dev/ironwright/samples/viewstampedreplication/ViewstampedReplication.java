@@ -23,13 +23,13 @@ public final class ViewstampedReplication
         var setup =
                 new Setup()
                         .hosts(Replica.class, bounds.replicas(), _ -> Outcome.to(Replica.FIRST))
-                        .hosts(Client.class, bounds.clients(), ViewstampedReplication::asking)
+                        .hosts(Client.class, bounds.clients(), ViewstampedReplication::initialClient)
                         .over(Network.UNORDERED_DUPLICATING);
         return bounds.clients() > 1 ? setup.symmetric(Client.class) : setup;
     }
 
     /// Returns a client's initial state, in which its first request is in flight.
-    private static Outcome<Client> asking(Local at) {
+    private static Outcome<Client> initialClient(Local at) {
         return Outcome.to(new Client(1))
                 .broadcast(at.hosts(Replica.class), new Request(new Operation(at.self(), 1)));
     }
