@@ -20,16 +20,16 @@ public record Leader(int ballot, Set<HostId> promised, Votes votes, int next) {
         return next > 0;
     }
 
-    Leader starting(int newer) {
+    Leader startBallot(int newer) {
         return new Leader(newer, Set.of(), Votes.NONE, 0);
     }
 
-    Leader hearing(HostId acceptor, Votes told) {
-        return new Leader(ballot, plus(promised, acceptor), votes.newest(told), 0);
+    Leader recordPromise(HostId acceptor, Votes reported) {
+        return new Leader(ballot, plus(promised, acceptor), votes.newest(reported), 0);
     }
 
-    /// The leader with something proposed for all slots before this one.
-    Leader leading(int slot) {
+    /// Returns the leader in phase 2, having proposed for all slots before this one.
+    Leader withNextSlot(int slot) {
         return new Leader(ballot, Set.of(), Votes.NONE, slot);
     }
 }

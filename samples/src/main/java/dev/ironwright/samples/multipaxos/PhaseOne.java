@@ -17,7 +17,7 @@ interface PhaseOne {
         public Outcome<Leader> step(Leader self, Local at) {
             int next = bounds.next(at.self(), self.ballot());
             if (next > bounds.lastBallot()) return skip("has no ballot left");
-            return to(self.starting(next)).broadcast(at.hosts(Acceptor.class), new Prepare(next));
+            return to(self.startBallot(next)).broadcast(at.hosts(Acceptor.class), new Prepare(next));
         }
     }
 
@@ -37,9 +37,9 @@ interface PhaseOne {
         @Override
         public Outcome<Leader> step(Leader self, Packet<Promise> in, Local at) {
             if (in.message().ballot() != self.ballot()) return skip("this is not its ballot");
-            if (self.leads()) return skip("leads");
+            if (self.leads()) return skip("is already the leader");
             if (self.promised().contains(in.source())) return skip("has heard this promise");
-            return to(self.hearing(in.source(), in.message().votes()));
+            return to(self.recordPromise(in.source(), in.message().votes()));
         }
     }
 
@@ -48,10 +48,10 @@ interface PhaseOne {
     record TakeOver(MultiPaxos.Bounds bounds) implements HostAction<Leader> {
         @Override
         public Outcome<Leader> step(Leader self, Local at) {
-            if (self.leads()) return skip("leads");
+            if (self.leads()) return skip("is already the leader");
             if (!bounds.isMajority(self.promised().size())) return skip("no majority has promised");
             int last = self.votes().lastSlot();
-            var move = to(self.leading(last + 1));
+            var move = to(self.withNextSlot(last + 1));
             for (int slot = 1; slot <= last; slot++) {
                 var command = self.votes().in(slot).map(Vote::command).orElse(Command.NO_OP);
                 var accept = new Accept(self.ballot(), slot, command);

@@ -17,10 +17,10 @@ interface PhaseTwo {
     record Propose(MultiPaxos.Bounds bounds) implements HostAction<Leader> {
         @Override
         public Outcome<Leader> step(Leader self, Local at) {
-            if (!self.leads()) return skip("does not lead");
+            if (!self.leads()) return skip("is not the leader");
             if (self.next() > bounds.lastSlot()) return skip("no slot is left");
             var accept = new Accept(self.ballot(), self.next(), Command.of(at.self()));
-            return to(self.leading(self.next() + 1)).broadcast(at.hosts(Acceptor.class), accept);
+            return to(self.withNextSlot(self.next() + 1)).broadcast(at.hosts(Acceptor.class), accept);
         }
     }
 

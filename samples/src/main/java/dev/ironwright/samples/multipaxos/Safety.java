@@ -74,9 +74,9 @@ interface Safety {
         @Override
         public Optional<Packet<Accept>> witness(Iterable<Packet<Accept>> proposals) {
             var cast = vote.message();
-            var asked = new Accept(cast.ballot(), cast.slot(), cast.command());
+            var proposal = new Accept(cast.ballot(), cast.slot(), cast.command());
             return StreamSupport.stream(proposals.spliterator(), false)
-                    .filter(it -> it.message().equals(asked))
+                    .filter(it -> it.message().equals(proposal))
                     .findFirst();
         }
     }
@@ -114,10 +114,10 @@ interface Safety {
         @Override
         public boolean holds() {
             var cast = vote.message();
-            var told = promise.message().votes().in(cast.slot()).map(Vote::ballot).orElse(0);
+            var reported = promise.message().votes().in(cast.slot()).map(Vote::ballot).orElse(0);
             return !vote.source().equals(promise.source())
                     || cast.ballot() >= promise.message().ballot()
-                    || cast.ballot() <= told;
+                    || cast.ballot() <= reported;
         }
     }
 

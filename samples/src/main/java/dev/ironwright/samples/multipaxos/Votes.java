@@ -39,7 +39,7 @@ public record Votes(Map<Integer, Vote> bySlot) {
         return bySlot.isEmpty() ? 0 : Collections.max(bySlot.keySet());
     }
 
-    /// Of these votes and those, the newer one in each slot.
+    /// Merges two sets of votes, keeping the higher ballot in each slot.
     Votes newest(Votes others) {
         var merged = bySlot;
         for (var entry : others.bySlot.entrySet()) {

@@ -66,11 +66,11 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
             return ballot == 0 ? self.index() + 1 : ballot + bounds.proposers();
         }
 
-        Proposer starting(int next) {
+        Proposer startBallot(int next) {
             return new Proposer(wants, next, Set.of(), Optional.empty(), false);
         }
 
-        Proposer hearing(HostId acceptor, Optional<Vote> vote) {
+        Proposer recordPromise(HostId acceptor, Optional<Vote> vote) {
             var newer =
                     Stream.of(newest, vote)
                             .flatMap(Optional::stream)
@@ -92,7 +92,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     /// @param learned the value known to be chosen
     public record Learner(int ballot, Set<HostId> voters, Optional<Value> learned) {
 
-        Learner hearing(int next, Set<HostId> by) {
+        Learner recordVotes(int next, Set<HostId> by) {
             return new Learner(next, by, learned);
         }
     }
@@ -186,7 +186,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         public Outcome<Proposer> step(Proposer self, Local at) {
             int next = self.next(at.self(), bounds);
             if (next > bounds.lastBallot()) return skip("has no ballot left");
-            return to(self.starting(next)).broadcast(at.hosts(Acceptor.class), new Prepare(next));
+            return to(self.startBallot(next)).broadcast(at.hosts(Acceptor.class), new Prepare(next));
         }
     }
 
@@ -208,7 +208,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
             if (in.message().ballot() != self.ballot) return skip("this is not its ballot");
             if (self.proposed) return skip("has proposed");
             if (self.promised.contains(in.source())) return skip("has heard this promise");
-            return to(self.hearing(in.source(), in.message().vote()));
+            return to(self.recordPromise(in.source(), in.message().vote()));
         }
     }
 
@@ -247,7 +247,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
             var before = ballot == self.ballot ? self.voters : Set.<HostId>of();
             if (before.contains(in.source())) return skip("has heard this vote");
             var voters = plus(before, in.source());
-            if (voters.size() < majority(at)) return to(self.hearing(ballot, voters));
+            if (voters.size() < majority(at)) return to(self.recordVotes(ballot, voters));
             return to(new Learner(ballot, voters, Optional.of(in.message().value())));
         }
     }

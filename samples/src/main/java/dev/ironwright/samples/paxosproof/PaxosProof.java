@@ -56,7 +56,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
             @In("acceptors") Set<HostId> promised, Optional<Vote> newest, Optional<Value> proposed)
             implements Copyable<Proposer> {
 
-        Proposer hearing(HostId acceptor, Optional<Vote> vote) {
+        Proposer recordPromise(HostId acceptor, Optional<Vote> vote) {
             boolean newer =
                     vote.isPresent()
                             && (newest.isEmpty() || vote.get().ballot > newest.get().ballot);
@@ -127,7 +127,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
             if (in.message().ballot() != ballotOf(at.self())) return skip("is not its ballot");
             if (self.proposed.isPresent()) return skip("has proposed");
             if (self.promised.contains(in.source())) return skip("has heard this promise");
-            return to(self.hearing(in.source(), in.message().vote()));
+            return to(self.recordPromise(in.source(), in.message().vote()));
         }
     }
 
@@ -141,7 +141,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
                 return skip("no majority has promised");
             }
             if (self.newest.isPresent() && self.newest.get().value != value) {
-                return skip("was told of a vote for another value");
+                return skip("a promise reports another value");
             }
             return to(self.with(Proposer::proposed, Optional.of(value)))
                     .broadcast(at.hosts(Acceptor.class), new Accept(ballotOf(at.self()), value));

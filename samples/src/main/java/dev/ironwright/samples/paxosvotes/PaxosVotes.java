@@ -86,7 +86,7 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
                 .symmetric(bounds.proposals());
     }
 
-    /// The leader of a ballot asks all acceptors to take part.
+    /// The leader of a ballot requests promises from all acceptors.
     public record Phase1a(int ballot) implements HostAction<Leader> {
         @Override
         public Outcome<Leader> step(Leader self, Local at) {
@@ -94,12 +94,12 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
         }
     }
 
-    /// An acceptor takes part and promises to take part in no earlier ballot.
+    /// An acceptor promises not to vote in any earlier ballot.
     public record Phase1b() implements Receive<Acceptor, OneA> {
         @Override
         public Outcome<Acceptor> step(Acceptor self, Packet<OneA> in, Local at) {
             int ballot = in.message().ballot();
-            if (ballot <= self.maxBal) return skip("takes part in this ballot or a later one");
+            if (ballot <= self.maxBal) return skip("has promised this ballot or a later one");
             return to(self.with(Acceptor::maxBal, ballot))
                     .send(in.source(), new OneB(ballot, self.maxVBal, self.maxVal));
         }
@@ -111,21 +111,21 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
             implements ReadInbox<Leader, OneB> {
 
         @Override
-        public boolean reads(OneB answer) {
-            return answer.ballot() == ballot;
+        public boolean reads(OneB promise) {
+            return promise.ballot() == ballot;
         }
 
         @Override
         public Outcome<Leader> step(Leader self, Inbox<OneB> in, Local at) {
             if (self.proposed.contains(ballot)) return skip("has proposed in this ballot");
-            if (!bounds.isQuorum(in.size())) return skip("no quorum takes part");
+            if (!bounds.isQuorum(in.size())) return skip("no quorum has promised");
             if (!isFree(in) && !isForced(in)) return skip("no quorum shows this value safe");
             return to(new Leader(plus(self.proposed, ballot)))
                     .broadcast(at.hosts(Acceptor.class), new TwoA(ballot, value));
         }
 
         private boolean isFree(Inbox<OneB> in) {
-            return quorum(in, answer -> answer.maxVBal() < 0);
+            return quorum(in, promise -> promise.maxVBal() < 0);
         }
 
         private boolean isForced(Inbox<OneB> in) {
@@ -134,18 +134,18 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
                     .anyMatch(latest -> quorum(in, a -> a.maxVBal() <= latest.maxVBal()));
         }
 
-        private boolean quorum(Inbox<OneB> in, Predicate<OneB> like) {
-            return bounds.isQuorum(in.sources(like).size());
+        private boolean quorum(Inbox<OneB> in, Predicate<OneB> condition) {
+            return bounds.isQuorum(in.sources(condition).size());
         }
     }
 
-    /// An acceptor votes for what is proposed, unless it takes part in a later ballot.
+    /// An acceptor votes for what is proposed, unless it has promised a later ballot.
     public record Phase2b() implements Receive<Acceptor, TwoA> {
         @Override
         public Outcome<Acceptor> step(Acceptor self, Packet<TwoA> in, Local at) {
             int ballot = in.message().ballot();
             var value = in.message().value();
-            if (ballot < self.maxBal) return skip("takes part in a later ballot");
+            if (ballot < self.maxBal) return skip("has promised a later ballot");
             return to(new Acceptor(ballot, ballot, Optional.of(value)))
                     .send(in.source(), new TwoB(ballot, value));
         }

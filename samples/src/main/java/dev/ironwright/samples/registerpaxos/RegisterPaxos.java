@@ -56,7 +56,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
             implements Copyable<Attempt> {
 
         /// Returns the proposal of the highest reported ballot, or otherwise this server's own.
-        Proposal safe() {
+        Proposal safeProposal() {
             return prepared.values().stream()
                     .flatMap(Optional::stream)
                     .max(Comparator.comparing(Vote::ballot))
@@ -135,11 +135,11 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         public Observed after(HostStep step) {
             int client = step.host().index();
             return step.received()
-                    .map(packet -> seen(client, (RegisterMessage) packet.message()))
+                    .map(packet -> recordReply(client, (RegisterMessage) packet.message()))
                     .orElse(this);
         }
 
-        private Observed seen(int client, RegisterMessage message) {
+        private Observed recordReply(int client, RegisterMessage message) {
             return switch (message) {
                 case PutOk _ ->
                         new Observed(
@@ -193,7 +193,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         @Override
         public Outcome<Server> step(Server self, Packet<Put> in, Local at) {
             if (self.decided) return skip("knows the decision");
-            if (self.attempt.isPresent()) return skip("has called a ballot already");
+            if (self.attempt.isPresent()) return skip("has already started a ballot");
             var put = in.message();
             var ballot = new Ballot(self.ballot.round() + 1, at.self());
             var attempt =
@@ -212,7 +212,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         public Outcome<Server> step(Server self, Packet<Prepare> in, Local at) {
             var ballot = in.message().ballot();
             if (self.decided) return skip("knows the decision");
-            if (self.ballot.compareTo(ballot) >= 0) return skip("has heard of this or a greater");
+            if (self.ballot.compareTo(ballot) >= 0) return skip("the ballot is not higher");
             return to(self.with(Server::ballot, ballot))
                     .send(in.source(), new Prepared(ballot, self.accepted));
         }
@@ -223,7 +223,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         @Override
         public Outcome<Server> step(Server self, Packet<Prepared> in, Local at) {
             if (self.decided) return skip("knows the decision");
-            if (!self.ballot.equals(in.message().ballot())) return skip("the ballot is over");
+            if (!self.ballot.equals(in.message().ballot())) return skip("the ballot is stale");
             var attempt = self.attempt.orElseThrow();
             attempt =
                     attempt.with(
@@ -234,7 +234,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
             }
             var chosen =
                     new Attempt(
-                            attempt.safe(), attempt.prepared, plus(attempt.acceptors, at.self()));
+                            attempt.safeProposal(), attempt.prepared, plus(attempt.acceptors, at.self()));
             var vote = new Vote(self.ballot, chosen.proposal());
             return to(new Server(self.ballot, Optional.of(chosen), Optional.of(vote), false))
                     .broadcast(at.peers(), new Accept(vote));
@@ -247,7 +247,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         public Outcome<Server> step(Server self, Packet<Accept> in, Local at) {
             var vote = in.message().vote();
             if (self.decided) return skip("knows the decision");
-            if (self.ballot.compareTo(vote.ballot()) > 0) return skip("has heard of a greater");
+            if (self.ballot.compareTo(vote.ballot()) > 0) return skip("has seen a higher ballot");
             return to(new Server(vote.ballot(), self.attempt, Optional.of(vote), false))
                     .send(in.source(), new Accepted(vote.ballot()));
         }
@@ -258,7 +258,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         @Override
         public Outcome<Server> step(Server self, Packet<Accepted> in, Local at) {
             if (self.decided) return skip("knows the decision");
-            if (!self.ballot.equals(in.message().ballot())) return skip("the ballot is over");
+            if (!self.ballot.equals(in.message().ballot())) return skip("the ballot is stale");
             var attempt = self.attempt.orElseThrow();
             attempt = attempt.with(Attempt::acceptors, plus(attempt.acceptors, in.source()));
             if (!isMajority(attempt.acceptors().size(), at)) {
@@ -285,7 +285,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Answer() implements Receive<Server, Get> {
         @Override
         public Outcome<Server> step(Server self, Packet<Get> in, Local at) {
-            if (!self.decided) return skip("does not know that anything is decided");
+            if (!self.decided) return skip("does not know the decision");
             var value = self.accepted.orElseThrow().proposal().value();
             return to(self).send(in.source(), new GetOk(in.message().request(), value));
         }
@@ -295,7 +295,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Ask() implements Receive<Client, PutOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<PutOk> in, Local at) {
-            if (!self.awaits(in.message().request())) return skip("did not wait for this");
+            if (!self.awaits(in.message().request())) return skip("is not awaiting this reply");
             int request = 2 * self.number;
             return to(new Client(self.number, Optional.of(request)))
                     .send(serverFor(self.number + 1, at), new Get(request));
@@ -306,7 +306,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Finish() implements Receive<Client, GetOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<GetOk> in, Local at) {
-            if (!self.awaits(in.message().request())) return skip("did not wait for this");
+            if (!self.awaits(in.message().request())) return skip("is not awaiting this reply");
             return to(new Client(self.number, Optional.empty()));
         }
     }
