@@ -65,7 +65,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
             return number == 0 ? UNWRITTEN : valueOf(writer);
         }
 
-        Timestamp or(Timestamp other) {
+        Timestamp max(Timestamp other) {
             return compareTo(other) < 0 ? other : this;
         }
 
@@ -155,7 +155,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         }
 
         private RealTime returned(int client, Timestamp stamp) {
-            return new RealTime(stamp.or(newest), lower, seen.returned(client, stamp));
+            return new RealTime(stamp.max(newest), lower, seen.returned(client, stamp));
         }
     }
 
@@ -189,11 +189,11 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         return new Setup()
                 .hosts(Replica.class, bounds.replicas(), _ -> Outcome.to(replica))
                 .hosts(Client.class, clients, at -> Outcome.to(idle(at.index(), bounds)))
-                .ghost(nothingYet(clients, bounds))
+                .ghost(initialGhost(clients, bounds))
                 .over(Network.UNORDERED_DUPLICATING);
     }
 
-    private static RealTime nothingYet(int clients, Bounds bounds) {
+    private static RealTime initialGhost(int clients, Bounds bounds) {
         return new RealTime(
                 Timestamp.START,
                 Collections.nCopies(clients, Timestamp.START),
@@ -214,7 +214,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record Start() implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
-            if (self.phase != Phase.IDLE) return skip("has started");
+            if (self.phase != Phase.IDLE) return skip("has already started");
             return to(self.with(Client::phase, Phase.QUERY))
                     .broadcast(at.hosts(Replica.class), new Query());
         }
@@ -235,8 +235,8 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record ChooseStamp(List<HostId> quorum) implements ReadInbox<Client, Answer> {
         @Override
         public Outcome<Client> step(Client self, Inbox<Answer> in, Local at) {
-            if (self.phase != Phase.QUERY) return skip("does not wait for answers");
-            if (!in.sources(_ -> true).containsAll(quorum)) return skip("not all have answered");
+            if (self.phase != Phase.QUERY) return skip("is not in the query phase");
+            if (!in.sources(_ -> true).containsAll(quorum)) return skip("awaits a quorum member");
             var newest = newest(in);
             if (self.kind == Kind.HASTY_READER) {
                 return to(new Client(self.kind, Phase.DONE, newest))
@@ -252,7 +252,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
             return in.stream()
                     .filter(answer -> quorum.contains(answer.source()))
                     .map(answer -> answer.message().stamp())
-                    .reduce(Timestamp.START, Timestamp::or);
+                    .reduce(Timestamp.START, Timestamp::max);
         }
     }
 
@@ -263,7 +263,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
             var by = in.message().by();
             if (purpose == Purpose.WRITE && by != Kind.WRITER) return skip("is not a write");
             if (self.stored.contains(in.source())) return skip("has stored it for this client");
-            var newer = self.stamp.or(in.message().stamp());
+            var newer = self.stamp.max(in.message().stamp());
             return to(new Replica(newer, self.queried, plus(self.stored, in.source())))
                     .send(in.source(), new Stored());
         }
@@ -273,7 +273,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record Finish() implements ReadInbox<Client, Stored> {
         @Override
         public Outcome<Client> step(Client self, Inbox<Stored> in, Local at) {
-            if (self.phase != Phase.PUT) return skip("stores nothing");
+            if (self.phase != Phase.PUT) return skip("is not in the store phase");
             int majority = at.hosts(Replica.class).size() / 2 + 1;
             if (in.size() < majority) return skip("no majority has stored it");
             return to(self.with(Client::phase, Phase.DONE))

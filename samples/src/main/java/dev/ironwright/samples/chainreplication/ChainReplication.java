@@ -75,8 +75,8 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             return servers.reversed().stream().filter(Server::alive).findFirst().orElseThrow();
         }
 
-        /// A server appends a write to its log and hands it on.
-        Chain logging(int place, int write) {
+        /// A server appends a write to its log and forwards it.
+        Chain appendAndForward(int place, int write) {
             var logged =
                     replacing(place, at(place).with(Server::log, append(at(place).log, write)));
             return successor(place).map(next -> logged.sending(next, write)).orElse(logged);
@@ -99,7 +99,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         @Override
         public Outcome<Chain> step(Chain chain) {
             if (chain.at(0).log().contains(write)) return skip("was submitted already");
-            return to(chain.logging(0, write));
+            return to(chain.appendAndForward(0, write));
         }
     }
 
@@ -109,10 +109,10 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         public Outcome<Chain> step(Chain chain) {
             var self = chain.at(place);
             if (!self.alive()) return skip("has crashed");
-            if (self.incoming().isEmpty()) return skip("nothing has come");
+            if (self.incoming().isEmpty()) return skip("has no incoming write");
             return to(
                     chain.replacing(place, self.with(Server::incoming, tail(self.incoming())))
-                            .logging(place, self.incoming().getFirst()));
+                            .appendAndForward(place, self.incoming().getFirst()));
         }
     }
 
@@ -135,11 +135,11 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             long crashed = chain.servers.stream().filter(server -> !server.alive()).count();
             if (crashed >= bounds.crashes) return skip("no more crashes are allowed");
             var rest = chain.replacing(place, Server.CRASHED);
-            return to(rest.successor(place).map(next -> joined(rest, next)).orElse(rest));
+            return to(rest.successor(place).map(next -> resendWrites(rest, next)).orElse(rest));
         }
 
         /// Returns the chain after resending missed updates to the server at index `place`.
-        private static Chain joined(Chain chain, int place) {
+        private static Chain resendWrites(Chain chain, int place) {
             var log = chain.at(place).log();
             var longer = chain.at(chain.predecessor(place)).log();
             var missedWrites = List.copyOf(longer.subList(log.size(), longer.size()));

@@ -29,7 +29,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
             int clock, List<Integer> requests, List<Boolean> acknowledged, boolean critical)
             implements Copyable<Node> {
 
-        /// Whether no other request is older; of two of one time, the lower process goes first.
+        /// Whether no other request is older; the lower process index breaks ties.
         boolean isFirst(int me) {
             for (int other = 0; other < requests.size(); other++) {
                 int time = requests.get(other);
@@ -70,7 +70,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
     public record Ask() implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
-            if (self.requests.get(at.index()) > 0) return skip("has asked");
+            if (self.requests.get(at.index()) > 0) return skip("has a pending request");
             return to(self.with(Node::requests, replace(self.requests, at.index(), self.clock))
                             .with(Node::acknowledged, replace(self.acknowledged, at.index(), true)))
                     .broadcast(at.peers(), new Request(self.clock));
@@ -83,7 +83,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         public Outcome<Node> step(Node self, Packet<Request> in, Local at) {
             int time = in.message().time();
             int next = Math.max(self.clock, time) + 1;
-            if (next > bounds.lastTime()) return skip("the time is up");
+            if (next > bounds.lastTime()) return skip("the clock is at its bound");
             var requests = replace(self.requests, in.source().index(), time);
             return to(self.with(Node::clock, next).with(Node::requests, requests))
                     .send(in.source(), new Acknowledge());
@@ -103,7 +103,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
     public record Enter() implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
-            if (self.critical) return skip("is inside");
+            if (self.critical) return skip("is in the critical section");
             if (self.acknowledged.contains(false)) return skip("waits for acknowledgements");
             if (!self.isFirst(at.index())) return skip("another request is older");
             return to(self.with(Node::critical, true));
@@ -114,7 +114,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
     public record Leave() implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
-            if (!self.critical) return skip("is not inside");
+            if (!self.critical) return skip("is not in the critical section");
             var requests = replace(self.requests, at.index(), 0);
             var noAcknowledgements = Collections.nCopies(requests.size(), false);
             return to(new Node(self.clock, requests, noAcknowledgements, false))

@@ -70,8 +70,8 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
     public record Lend(HostId server, Clock now, Bounds bounds) implements HostAction<Arbiter> {
         @Override
         public Outcome<Arbiter> step(Arbiter self, Local at) {
-            boolean anothers = !self.leader.equals(Optional.of(server));
-            if (anothers && now.tick() < self.until) return skip("another server has the lead");
+            boolean changesHolder = !self.leader.equals(Optional.of(server));
+            if (changesHolder && now.tick() < self.until) return skip("another server has the lead");
             int until = now.tick() + bounds.length;
             return to(new Arbiter(Optional.of(server), until)).send(server, new Lease(until));
         }

@@ -54,7 +54,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
     @Override
     public Setup setup(Bounds bounds) {
         return new Setup()
-                .hosts(Candidate.class, bounds.candidates, at -> Outcome.to(stranger()))
+                .hosts(Candidate.class, bounds.candidates, at -> Outcome.to(newCandidate()))
                 .hosts(Voter.class, bounds.voters, at -> Outcome.to(undecided()))
                 .faults(
                         new Faults()
@@ -66,7 +66,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
                 .symmetric(Voter.class);
     }
 
-    private static Candidate stranger() {
+    private static Candidate newCandidate() {
         return new Candidate(false, Set.of());
     }
 
@@ -78,7 +78,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
     public record Stand() implements HostAction<Candidate> {
         @Override
         public Outcome<Candidate> step(Candidate self, Local at) {
-            if (self.asked) return skip("has asked");
+            if (self.asked) return skip("has requested votes");
             return to(new Candidate(true, self.votes)).broadcast(at.hosts(Voter.class), new Ask());
         }
     }

@@ -44,7 +44,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             return compareTo(LOCKING) > 0 && this != DONE;
         }
 
-        boolean grows() {
+        boolean isResizing() {
             return this == GATHERING || this == SPREADING;
         }
     }
@@ -99,7 +99,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             return slots.get(slot);
         }
 
-        /// The slot of a key from this one on, or that where it is to be put.
+        /// Probes from a slot, and returns the key's slot or its insertion point.
         int find(int key, int from) {
             int slot = from;
             while (at(slot) != 0 && at(slot) < key) {
@@ -142,7 +142,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             return switch (self.place) {
                 case READING_COUNT -> to(self.at(Place.LOOKING, memory.count, home));
                 case READING_COUNT_AGAIN -> to(self.at(Place.LOOKING_AGAIN, memory.count, home));
-                default -> skip("does not begin to look");
+                default -> skip("is not starting a lookup");
             };
         }
     }
@@ -151,7 +151,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record Look(Bounds bounds) implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.LOOKING) return skip("does not look");
+            if (self.place != Place.LOOKING) return skip("is not probing");
             int found = memory.at(self.slot);
             if (found == self.key) return to(self.next(bounds.keys()));
             if (found == 0 || found > self.key) return to(self.at(Place.LOCKING));
@@ -173,7 +173,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record LookAgain() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.LOOKING_AGAIN) return skip("does not look under the lock");
+            if (self.place != Place.LOOKING_AGAIN) return skip("is not probing under the lock");
             int found = memory.at(self.slot);
             if (found == self.key) return to(self.at(Place.UNLOCKING));
             if (found != 0 && found < self.key) {
@@ -192,7 +192,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record MoveUp() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.MAKING_WAY) return skip("does not make way for a key");
+            if (self.place != Place.MAKING_WAY) return skip("is not shifting keys");
             int free = self.free - 1;
             var next = free == self.slot ? Place.PUTTING : Place.MAKING_WAY;
             return to(self.moving(next, self.slot, free, 0))
@@ -205,7 +205,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record TakeOut() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (!self.place.grows() || self.carried != 0) return skip("takes no key out");
+            if (!self.place.isResizing() || self.carried != 0) return skip("has no key to remove");
             if (self.place == Place.GATHERING && self.slot < 0) {
                 return to(self.moving(Place.SPREADING, self.free, 0, 0));
             }
@@ -238,7 +238,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record Put() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.PUTTING) return skip("has nowhere to put its key");
+            if (self.place != Place.PUTTING) return skip("is not ready to insert");
             return to(self.added()).write(memory.storing(self.slot, self.key));
         }
     }
@@ -277,7 +277,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            return threads.states().anyMatch(it -> it.place().grows())
+            return threads.states().anyMatch(it -> it.place().isResizing())
                     || thread.state().fresh().stream()
                             .allMatch(key -> memory.at(found(key)) == key);
         }

@@ -43,25 +43,25 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
 
     @Override
     public Setup setup(Bounds bounds) {
-        var two =
+        var setup =
                 new Setup()
                         .hosts(Contender.class, 2, _ -> Outcome.to(new Contender(Place.RESTING)))
                         .shared(new Memory(List.of(false, false), 0));
         return bounds.fair
-                ? two.weaklyFair(
+                ? setup.weaklyFair(
                         RaiseFlag.class,
                         LetTheOtherGo.class,
                         Enter.class,
                         Leave.class,
                         LowerFlag.class)
-                : two;
+                : setup;
     }
 
     /// A process starts trying to enter the critical section.
     public record Awake() implements HostAction<Contender> {
         @Override
         public Outcome<Contender> step(Contender self, Local at) {
-            if (self.place != Place.RESTING) return skip("does not rest");
+            if (self.place != Place.RESTING) return skip("is not idle");
             return to(new Contender(Place.RAISING_FLAG));
         }
     }
@@ -80,7 +80,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
     public record LetTheOtherGo() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
-            if (self.place != Place.LETTING_THE_OTHER_GO) return skip("is not that polite now");
+            if (self.place != Place.LETTING_THE_OTHER_GO) return skip("is not yielding the turn");
             return to(new Contender(Place.WAITING))
                     .write(memory.with(Memory::turn, at.next().index()));
         }
@@ -90,7 +90,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
     public record Enter() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
-            if (self.place != Place.WAITING) return skip("does not wait");
+            if (self.place != Place.WAITING) return skip("is not waiting");
             if (memory.flags.get(at.next().index()) && memory.turn != at.index()) {
                 return skip("the other wants to enter, and it is the other's turn");
             }

@@ -113,7 +113,7 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
     public record Drop(Bounds bounds) implements HostSharedAction<Philosopher, Table> {
         @Override
         public Outcome<Philosopher> step(Philosopher self, Table table, Local at) {
-            if (self.forks != 2) return skip("does not eat");
+            if (self.forks != 2) return skip("is not eating");
             return to(new Philosopher(0))
                     .write(
                             table.assign(bounds.first(at.index()), Table.FREE)

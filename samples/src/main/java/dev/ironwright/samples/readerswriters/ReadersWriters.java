@@ -45,7 +45,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         @Override
         public Outcome<Resource> step(Resource self) {
             var request = new Request(wish, actor);
-            if (self.waiting.contains(request)) return skip("waits for that already");
+            if (self.waiting.contains(request)) return skip("the request is already queued");
             return to(self.with(Resource::waiting, append(self.waiting, request)));
         }
     }
@@ -54,14 +54,14 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
     public record Serve() implements SharedAction<Resource> {
         @Override
         public Outcome<Resource> step(Resource self) {
-            if (self.waiting.isEmpty()) return skip("nobody waits");
-            if (!self.writers.isEmpty()) return skip("somebody writes");
+            if (self.waiting.isEmpty()) return skip("the queue is empty");
+            if (!self.writers.isEmpty()) return skip("a writer is active");
             var first = self.waiting.getFirst();
             var others = tail(self.waiting);
             if (first.wish() == Wish.READ) {
                 return to(new Resource(plus(self.readers, first.actor()), self.writers, others));
             }
-            if (!self.readers.isEmpty()) return skip("the writer waits until nobody reads");
+            if (!self.readers.isEmpty()) return skip("a reader is active");
             return to(new Resource(self.readers, plus(self.writers, first.actor()), others));
         }
     }

@@ -33,21 +33,21 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
     public record Ring(List<Integer> places, List<Boolean> writing, int claimed, List<Integer> read)
             implements Copyable<Ring> {
 
-        int place(int number) {
+        int slot(int number) {
             return (number - 1) % places.size();
         }
 
         /// After a writer has claimed the next number.
         Ring claiming() {
             int next = claimed + 1;
-            return new Ring(places, replace(writing, place(next), true), next, read);
+            return new Ring(places, replace(writing, slot(next), true), next, read);
         }
 
         /// After this number was written.
         Ring published(int number) {
-            int place = place(number);
+            int slot = slot(number);
             return new Ring(
-                    replace(places, place, number), replace(writing, place, false), claimed, read);
+                    replace(places, slot, number), replace(writing, slot, false), claimed, read);
         }
 
         /// After a reader has read its next number.
@@ -85,7 +85,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         public Outcome<Writer> step(Writer self, Ring ring, Local at) {
             if (self.writes > 0) return skip("is writing");
             int next = ring.claimed + 1;
-            if (next > bounds.numbers()) return skip("all is written");
+            if (next > bounds.numbers()) return skip("all values are written");
             if (Collections.min(ring.read) + bounds.size() < next) return skip("the ring is full");
             return to(new Writer(next)).write(ring.claiming());
         }
@@ -95,7 +95,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
     public record EndWrite() implements HostSharedAction<Writer, Ring> {
         @Override
         public Outcome<Writer> step(Writer self, Ring ring, Local at) {
-            if (self.writes == 0) return skip("writes nothing");
+            if (self.writes == 0) return skip("is not writing");
             return to(new Writer(0)).write(ring.published(self.writes));
         }
     }
@@ -106,7 +106,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         public Outcome<Reader> step(Reader self, Ring ring, Local at) {
             if (self.reads > 0) return skip("is reading");
             int next = ring.read.get(at.index()) + 1;
-            if (ring.places.get(ring.place(next)) != next) return skip("it is not written yet");
+            if (ring.places.get(ring.slot(next)) != next) return skip("is not published yet");
             return to(new Reader(next));
         }
     }
@@ -115,7 +115,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
     public record EndRead() implements HostSharedAction<Reader, Ring> {
         @Override
         public Outcome<Reader> step(Reader self, Ring ring, Local at) {
-            if (self.reads == 0) return skip("reads nothing");
+            if (self.reads == 0) return skip("is not reading");
             return to(new Reader(0)).write(ring.reading(at.index()));
         }
     }
@@ -125,7 +125,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         @Override
         public boolean holds() {
             int number = reader.state().reads();
-            return number == 0 || !ring.writing().get(ring.place(number));
+            return number == 0 || !ring.writing().get(ring.slot(number));
         }
     }
 
@@ -137,7 +137,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
             return one.id().equals(other.id())
                     || one.state().writes() == 0
                     || other.state().writes() == 0
-                    || ring.place(one.state().writes()) != ring.place(other.state().writes());
+                    || ring.slot(one.state().writes()) != ring.slot(other.state().writes());
         }
     }
 

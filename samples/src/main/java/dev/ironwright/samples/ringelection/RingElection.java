@@ -26,12 +26,12 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
             }
         }
 
-        /// The place of the node with the greatest name.
+        /// The index of the node with the highest identifier.
         int greatest() {
             return ids.indexOf(Collections.max(ids));
         }
 
-        /// The place so many hops along the ring from there.
+        /// The index of the node that is this many hops after it.
         int after(int hops) {
             return (greatest() + hops) % ids.size();
         }

@@ -64,7 +64,7 @@ interface RingElectionLemmas {
         }
     }
 
-    /// For liveness: once the greatest node stands, its name is in the network until it leads.
+    /// For liveness: the highest candidate's identifier is in flight until it is elected.
     @Proof(uses = {NodeKeepsItsName.class, CandidacyIsGenuine.class})
     record GreatestIsInFlight(At<Node> node, Hosts<Node> all, Packets<Candidacy> sent)
             implements Invariant {

@@ -65,11 +65,11 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
         public Observed after(HostStep step) {
             int client = step.host().index();
             return step.received()
-                    .map(packet -> seen(client, (RegisterMessage) packet.message()))
+                    .map(packet -> recordReply(client, (RegisterMessage) packet.message()))
                     .orElse(this);
         }
 
-        private Observed seen(int client, RegisterMessage message) {
+        private Observed recordReply(int client, RegisterMessage message) {
             return switch (message) {
                 case PutOk _ ->
                         new Observed(
@@ -130,7 +130,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
     public record Ask() implements Receive<Client, PutOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<PutOk> in, Local at) {
-            if (!self.awaits(in.message().request())) return skip("did not wait for this");
+            if (!self.awaits(in.message().request())) return skip("is not awaiting this reply");
             int request = 2 * self.number;
             return to(new Client(self.number, Optional.of(request)))
                     .send(serverFor(self.number + 1, at), new Get(request));
@@ -141,7 +141,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
     public record Finish() implements Receive<Client, GetOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<GetOk> in, Local at) {
-            if (!self.awaits(in.message().request())) return skip("did not wait for this");
+            if (!self.awaits(in.message().request())) return skip("is not awaiting this reply");
             return to(new Client(self.number, Optional.empty()));
         }
     }

@@ -48,8 +48,8 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
             return nodes.get(node);
         }
 
-        Ring setting(int node, boolean active, Color painted) {
-            return with(Ring::nodes, replace(nodes, node, new Node(active, painted)));
+        Ring withNode(int node, boolean active, Color nodeColor) {
+            return with(Ring::nodes, replace(nodes, node, new Node(active, nodeColor)));
         }
 
         boolean sawTermination() {
@@ -105,10 +105,10 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
     public record InitiateProbe(Reason reason) implements SharedAction<Ring> {
         @Override
         public Outcome<Ring> step(Ring ring) {
-            if (ring.token != 0) return skip("the token is on its way");
-            if (reason == Reason.NODE_IS_DONE) return skip("that is no reason to start again");
-            if (!reason.appliesTo(ring)) return skip("this is not the reason");
-            var white = ring.setting(0, ring.at(0).active(), Color.WHITE);
+            if (ring.token != 0) return skip("a probe is in progress");
+            if (reason == Reason.NODE_IS_DONE) return skip("being idle starts no probe");
+            if (!reason.appliesTo(ring)) return skip("this condition does not hold");
+            var white = ring.withNode(0, ring.at(0).active(), Color.WHITE);
             return to(new Ring(white.nodes, ring.nodes.size() - 1, Color.WHITE));
         }
     }
@@ -118,10 +118,10 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         @Override
         public Outcome<Ring> step(Ring ring) {
             var self = ring.at(node);
-            if (node == 0) return skip("node 0 does not pass the token but judges it");
+            if (node == 0) return skip("node 0 only initiates probes");
             if (ring.token != node) return skip("does not have the token");
-            if (!reason.appliesTo(ring)) return skip("this is not the reason");
-            var white = ring.setting(node, self.active(), Color.WHITE);
+            if (!reason.appliesTo(ring)) return skip("this condition does not hold");
+            var white = ring.withNode(node, self.active(), Color.WHITE);
             var color = self.color() == Color.BLACK ? Color.BLACK : ring.color;
             return to(new Ring(white.nodes, node - 1, color));
         }
@@ -133,11 +133,11 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         @Override
         public Outcome<Ring> step(Ring ring) {
             var self = ring.at(node);
-            if (node == receiver) return skip("nobody writes to itself");
+            if (node == receiver) return skip("cannot send to itself");
             if (!self.active()) return skip("is not active");
             return to(
-                    ring.setting(receiver, true, ring.at(receiver).color())
-                            .setting(node, true, receiver > node ? Color.BLACK : self.color()));
+                    ring.withNode(receiver, true, ring.at(receiver).color())
+                            .withNode(node, true, receiver > node ? Color.BLACK : self.color()));
         }
     }
 
@@ -146,7 +146,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         @Override
         public Outcome<Ring> step(Ring ring) {
             if (!ring.at(node).active()) return skip("is not active");
-            return to(ring.setting(node, false, ring.at(node).color()));
+            return to(ring.withNode(node, false, ring.at(node).color()));
         }
     }
 
