@@ -84,41 +84,41 @@ record CodecTestFile(ProjectLayout layout, MessageTypes messageTypes) {
 
                 @ParameterizedTest
                 @MethodSource("messages")
-                void survivesTheWire(@Root@ message) throws MalformedMessageException {
+                void messageRoundTrips(@Root@ message) throws MalformedMessageException {
                     assertEquals(message, @Codec@.decode(@Codec@.encode(message)));
                 }
 
                 @ParameterizedTest
                 @MethodSource("messages")
-                void oneByteMoreIsRefused(@Root@ message) {
+                void trailingByteIsRejected(@Root@ message) {
                     var bytes = @Codec@.encode(message);
-                    refuses(Arrays.copyOf(bytes, bytes.length + 1));
+                    assertRejected(Arrays.copyOf(bytes, bytes.length + 1));
                 }
 
                 @ParameterizedTest
                 @MethodSource("messages")
-                void everyTruncationIsRefused(@Root@ message) {
+                void truncatedMessageIsRejected(@Root@ message) {
                     var bytes = @Codec@.encode(message);
                     for (int length = 0; length < bytes.length; length++) {
-                        refuses(Arrays.copyOf(bytes, length));
+                        assertRejected(Arrays.copyOf(bytes, length));
                     }
                 }
 
                 @Test
-                void anUnknownTagIsRefused() {
-                    refuses(new byte[] {(byte) 0xff});
+                void unknownTagIsRejected() {
+                    assertRejected(new byte[] {(byte) 0xff});
                 }
 
                 @Test
-                void aLengthIsNeverTrusted() throws MalformedMessageException {
-                    var from = new ByteReader(new byte[] {0x7f, -1, -1, -1, 1, 2, 3});
+                void oversizedLengthIsRejected() throws MalformedMessageException {
+                    var reader = new ByteReader(new byte[] {0x7f, -1, -1, -1, 1, 2, 3});
                     assertThrows(
                             MalformedMessageException.class,
-                            () -> from.list(1, ByteReader::int8));
+                            () -> reader.list(1, ByteReader::int8));
                 }
 
                 @Test
-                void whateverIsAcceptedIsOneEncoding() {
+                void acceptedInputIsCanonical() {
                     var random = new Random(1);
                     for (int i = 0; i < 20_000; i++) {
                         var bytes = new byte[random.nextInt(24)];
@@ -126,11 +126,11 @@ record CodecTestFile(ProjectLayout layout, MessageTypes messageTypes) {
                         if (bytes.length > 0) {
                             bytes[0] = (byte) random.nextInt(MESSAGES.size());
                         }
-                        acceptsOnlyItsOwn(bytes);
+                        assertCanonicalOrRejected(bytes);
                     }
                 }
 
-                private static void acceptsOnlyItsOwn(byte[] bytes) {
+                private static void assertCanonicalOrRejected(byte[] bytes) {
                     try {
                         assertArrayEquals(bytes, @Codec@.encode(@Codec@.decode(bytes)));
                     } catch (MalformedMessageException e) {
@@ -138,7 +138,7 @@ record CodecTestFile(ProjectLayout layout, MessageTypes messageTypes) {
                     }
                 }
 
-                private static void refuses(byte[] bytes) {
+                private static void assertRejected(byte[] bytes) {
                     assertThrows(MalformedMessageException.class, () -> @Codec@.decode(bytes));
                 }
             }\
