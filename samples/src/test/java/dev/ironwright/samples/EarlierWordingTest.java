@@ -35,7 +35,9 @@ class EarlierWordingTest {
     private static final String TABLE = "renamed-reasons.txt";
 
     private static List<String> failures(Loaded loaded, String step, String reason) {
-        var text = "A reason\n\nmodel: any\n\ncheck: not enabled %s because %s\n".formatted(step, reason);
+        var text =
+                "A reason\n\nmodel: any\n\ncheck: not enabled %s because %s\n"
+                        .formatted(step, reason);
         var scenario = Scenario.parse("reason.scenario", text);
         return new ScenarioReplayer(scenario.instantiate(loaded.model(), Map.of()))
                 .replay(scenario)
@@ -67,7 +69,8 @@ class EarlierWordingTest {
                 Loader.load(
                         "replacement/raft/RaftReplacement.java",
                         List.of(Path.of("target/classes")));
-        assertEquals(List.of(), failures(loaded, "server0: ForgetEntries", "has place for its log"));
+        assertEquals(
+                List.of(), failures(loaded, "server0: ForgetEntries", "has place for its log"));
     }
 
     static Stream<Library.Entry> rewordedSamples() {
@@ -100,7 +103,9 @@ class EarlierWordingTest {
         for (var file : Loader.sources("raft").files()) {
             Files.writeString(
                     folder.resolve(file.simpleName()),
-                    file.text().replace("becomeCandidate", "standing").replace("mayCampaign", "mayStand")
+                    file.text()
+                            .replace("becomeCandidate", "standing")
+                            .replace("mayCampaign", "mayStand")
                             .replace("is already the leader", "leads"));
         }
         Files.writeString(

@@ -18,6 +18,7 @@ import java.util.Set;
 /// timestamp at a majority. A reader writes its result back to a majority before returning;
 /// otherwise a later read could return an older value. Each client performs one operation, and
 /// values are identified by their timestamps.
+@CompatibleCode(current = "c409ef7f25965fbe", earlier = "e3afffc0ae1b6816")
 public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
 
     private static final String UNWRITTEN = "unwritten";

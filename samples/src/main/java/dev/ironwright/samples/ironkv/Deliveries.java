@@ -38,7 +38,8 @@ public record Deliveries(
 
     @Override
     public Deliveries after(HostStep step) {
-        if (step.host().role().equals("caller")) return with(Deliveries::history, recordCallerStep(step));
+        if (step.host().role().equals("caller"))
+            return with(Deliveries::history, recordCallerStep(step));
         return step.host().role().equals("client") ? recordClientStep(step) : delivered(step);
     }
 

@@ -23,9 +23,8 @@ interface DeliveryInvariants {
             var unAcked = state.unAcked();
             return unAcked.stream().allMatch(message -> message.dst().equals(destination))
                     && IntStream.range(0, unAcked.size())
-                            .allMatch(i ->
-                                    unAcked.get(i).seqno()
-                                            == state.numPacketsAcked() + 1 + i);
+                            .allMatch(
+                                    i -> unAcked.get(i).seqno() == state.numPacketsAcked() + 1 + i);
         }
     }
 

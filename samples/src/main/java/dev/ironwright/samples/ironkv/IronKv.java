@@ -15,8 +15,8 @@ import dev.ironwright.protocols.Setup;
 /// retransmitted, because the network may lose, duplicate, delay and reorder packets.
 @KeyValueService(transactions = true)
 @CompatibleCode(
-        current = "e99de6e519d5f7ed",
-        earlier = {"c385d1dfd6adf2c5", "8522bdc9b2fdfe47"})
+        current = "317f79db3810a758",
+        earlier = {"c385d1dfd6adf2c5", "8522bdc9b2fdfe47", "e99de6e519d5f7ed"})
 public final class IronKv
         implements Protocol<Bounds>,
                 HostActions,

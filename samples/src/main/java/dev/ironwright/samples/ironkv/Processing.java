@@ -126,8 +126,10 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         return bounds.ignores() ? List.of(answered, ignore()) : List.of(answered);
     }
 
-    private static Outcome.Move<Host> sendReliably(Host from, HostId to, SingleDelivery.Sending sending) {
-        return Outcome.to(clearBuffer(from.with(Host::sd, sending.sender()))).send(to, sending.message());
+    private static Outcome.Move<Host> sendReliably(
+            Host from, HostId to, SingleDelivery.Sending sending) {
+        return Outcome.to(clearBuffer(from.with(Host::sd, sending.sender())))
+                .send(to, sending.message());
     }
 
     private Outcome.Move<Host> delegate(Delegate delegate) {
@@ -152,7 +154,8 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
             return Outcome.to(clearBuffer(self.delegating(self.delegationMap(), self.h())));
         }
         var map = self.delegationMap().delegating(range, recipient);
-        return sendReliably(self.delegating(map, self.h().without(range)), recipient, sending.get());
+        return sendReliably(
+                self.delegating(map, self.h().without(range)), recipient, sending.get());
     }
 
     private boolean isHost(HostId host) {

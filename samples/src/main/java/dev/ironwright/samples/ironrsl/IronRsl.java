@@ -19,8 +19,8 @@ import java.util.stream.LongStream;
 @KeyValueService(when = "application=key_value", transactions = true)
 @Replicated(Replacement.class)
 @CompatibleCode(
-        current = "6959f680a9ab3da5",
-        earlier = {"e7d63a37603bcf96", "d0a7c612e958c472", "9b0c7d777f7940d6"})
+        current = "3e895a328efcd6e2",
+        earlier = {"e7d63a37603bcf96", "d0a7c612e958c472", "9b0c7d777f7940d6", "6959f680a9ab3da5"})
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
                 SchedulerActions,
@@ -119,7 +119,11 @@ public final class IronRsl
         /// The actions that a round-robin scheduler may have to skip.
         List<Integer> passes() {
             return parameters.scheduler() == Scheduling.ROUND_ROBIN
-                    ? List.of(SchedulerActions.NOMINATE, SchedulerActions.VIEW_TIMEOUT, SchedulerActions.VIEW_SUSPICIONS, SchedulerActions.HEARTBEAT)
+                    ? List.of(
+                            SchedulerActions.NOMINATE,
+                            SchedulerActions.VIEW_TIMEOUT,
+                            SchedulerActions.VIEW_SUSPICIONS,
+                            SchedulerActions.HEARTBEAT)
                     : List.of();
         }
 
@@ -129,7 +133,8 @@ public final class IronRsl
                 case SchedulerActions.NOMINATE -> hasProposedAll(self);
                 case SchedulerActions.VIEW_TIMEOUT -> !timeouts.contains(self.index());
                 case SchedulerActions.VIEW_SUSPICIONS -> isLast(self.election().currentView());
-                case SchedulerActions.HEARTBEAT -> !heartbeats.contains(self.index()) || isIdle(self);
+                case SchedulerActions.HEARTBEAT ->
+                        !heartbeats.contains(self.index()) || isIdle(self);
                 default -> false;
             };
         }

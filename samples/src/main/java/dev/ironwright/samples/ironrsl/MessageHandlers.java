@@ -208,7 +208,8 @@ public interface MessageHandlers {
             if (!c.isReplica(in.source())) return skip("is not from a replica");
             int sender = in.source().index();
             var next = self.processHeartbeat(sender, in.message(), clock, parameters);
-            if (self.needsStateTransfer(in.message(), parameters.catchesUpWithVotes() ? c.quorum() : 1)
+            if (self.needsStateTransfer(
+                            in.message(), parameters.catchesUpWithVotes() ? c.quorum() : 1)
                     && parameters.asksForState(sender, c.replicas().size(), clock)) {
                 var ballot = Ballot.later(in.message().bal(), self.learner().maxBallotSeen());
                 var request = new AppStateRequest(ballot, in.message().opnCkpt());

@@ -40,7 +40,8 @@ public record Observer(
 
     @Override
     public Observer after(HostStep step) {
-        var unexpected = filter(step.sent(), packet -> !isExpected(packet.message(), step.action()));
+        var unexpected =
+                filter(step.sent(), packet -> !isExpected(packet.message(), step.action()));
         var typeNames = map(unexpected, packet -> packet.message().getClass().getSimpleName());
         boolean cached = watchCache && step.action() instanceof MessageHandlers.ReplyFromCache;
         return new Observer(

@@ -174,7 +174,10 @@ public interface SchedulerActions {
             }
             var executed = self.executor().execute(next.get());
             var caches = parameters.caches(self.executor().replyCache(), executed.replies());
-            return oneOf(map(caches, cache -> sendReplies(self.afterExecuting(executed), cache, executed)));
+            return oneOf(
+                    map(
+                            caches,
+                            cache -> sendReplies(self.afterExecuting(executed), cache, executed)));
         }
 
         private Outcome.Move<Replica> sendReplies(

@@ -49,7 +49,9 @@ record ViewChange(
                         .by(SchedulerActions.CheckForViewTimeout.class, leader.id()),
                 link("the leader-to-be suspects the view", suspects(leader) && pending(other))
                         .by(SchedulerActions.CheckForViewTimeout.class, other.id()),
-                link("the other one has it since before the epoch", suspects(leader) && isOverdue(other))
+                link(
+                                "the other one has it since before the epoch",
+                                suspects(leader) && isOverdue(other))
                         .by(SchedulerActions.CheckForViewTimeout.class, other.id()));
     }
 

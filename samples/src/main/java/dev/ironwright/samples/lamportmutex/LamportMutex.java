@@ -11,6 +11,7 @@ import java.util.List;
 ///
 /// A process broadcasts a timestamped request. It enters the critical section when all others
 /// have acknowledged the request and it knows of no earlier one.
+@CompatibleCode(current = "469a13deca81134e", earlier = "705a5c240b3b4f61")
 public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
 
     /// The bounds of the search.

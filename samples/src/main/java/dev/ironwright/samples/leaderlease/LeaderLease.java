@@ -71,7 +71,8 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         @Override
         public Outcome<Arbiter> step(Arbiter self, Local at) {
             boolean changesHolder = !self.leader.equals(Optional.of(server));
-            if (changesHolder && now.tick() < self.until) return skip("another server has the lead");
+            if (changesHolder && now.tick() < self.until)
+                return skip("another server has the lead");
             int until = now.tick() + bounds.length;
             return to(new Arbiter(Optional.of(server), until)).send(server, new Lease(until));
         }

@@ -17,7 +17,8 @@ interface PhaseOne {
         public Outcome<Leader> step(Leader self, Local at) {
             int next = bounds.next(at.self(), self.ballot());
             if (next > bounds.lastBallot()) return skip("has no ballot left");
-            return to(self.startBallot(next)).broadcast(at.hosts(Acceptor.class), new Prepare(next));
+            return to(self.startBallot(next))
+                    .broadcast(at.hosts(Acceptor.class), new Prepare(next));
         }
     }
 

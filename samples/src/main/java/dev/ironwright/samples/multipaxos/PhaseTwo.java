@@ -20,7 +20,8 @@ interface PhaseTwo {
             if (!self.leads()) return skip("is not the leader");
             if (self.next() > bounds.lastSlot()) return skip("no slot is left");
             var accept = new Accept(self.ballot(), self.next(), Command.of(at.self()));
-            return to(self.withNextSlot(self.next() + 1)).broadcast(at.hosts(Acceptor.class), accept);
+            return to(self.withNextSlot(self.next() + 1))
+                    .broadcast(at.hosts(Acceptor.class), accept);
         }
     }
 

@@ -19,7 +19,9 @@ import java.util.stream.StreamSupport;
 /// the proposer proposes the value of the latest reported vote, or its own value if there is
 /// none. A value is chosen when a majority votes for it in one ballot, and a learner learns it
 /// by receiving those votes.
-@CompatibleCode(current = "26b360cd77d5aefe", earlier = "94060041ff48cba8")
+@CompatibleCode(
+        current = "9d12e01f31d2ee3e",
+        earlier = {"94060041ff48cba8", "26b360cd77d5aefe"})
 public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
 
     /// The bounds of the search.
@@ -186,7 +188,8 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         public Outcome<Proposer> step(Proposer self, Local at) {
             int next = self.next(at.self(), bounds);
             if (next > bounds.lastBallot()) return skip("has no ballot left");
-            return to(self.startBallot(next)).broadcast(at.hosts(Acceptor.class), new Prepare(next));
+            return to(self.startBallot(next))
+                    .broadcast(at.hosts(Acceptor.class), new Prepare(next));
         }
     }
 

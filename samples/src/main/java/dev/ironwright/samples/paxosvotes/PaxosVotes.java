@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 /// One host represents the leaders of all ballots. It stores only the ballots in which it has
 /// proposed, and reads all responses ever sent to it. In contrast, hosts in the `paxos` sample
 /// store the messages that they receive, as an implementation would.
+@CompatibleCode(current = "5896d67e73948f71", earlier = "f2ce994f56144e24")
 public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
 
     /// The bounds of the search.

@@ -17,7 +17,8 @@ interface Elections {
         public Outcome<Server> step(Server self, Local at) {
             int term = self.term() + 1;
             if (self.leads()) return skip("is already the leader");
-            if (!bounds.mayCampaign(at.self(), term)) return skip("the bounds exclude this election");
+            if (!bounds.mayCampaign(at.self(), term))
+                return skip("the bounds exclude this election");
             return to(self.becomeCandidate(at.self()))
                     .broadcast(
                             at.peers(),

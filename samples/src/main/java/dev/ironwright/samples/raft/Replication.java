@@ -54,7 +54,9 @@ interface Replication {
             if (self.leads(append.term())) return skip("is the leader of this term");
             var updated = self.updateTerm(append.term()).with(Server::part, Part.FOLLOWER);
             if (!updated.log().has(append.previous(), append.previousTerm())) {
-                return updated.equals(self) ? skip("the previous entry does not match") : to(updated);
+                return updated.equals(self)
+                        ? skip("the previous entry does not match")
+                        : to(updated);
             }
             int committed = Math.min(append.commitIndex(), append.last());
             var next =

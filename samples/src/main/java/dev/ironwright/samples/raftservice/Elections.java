@@ -73,7 +73,8 @@ public interface Elections {
             if (!(self.part() instanceof PreCandidate(var votes))) return stay();
             if (in.message().term() != self.term()) return stay();
             var all = plus(votes, in.source());
-            if (self.log().configuration().isMajority(all)) return becomeCandidate(self, at, parameters);
+            if (self.log().configuration().isMajority(all))
+                return becomeCandidate(self, at, parameters);
             return to(self.with(Server::part, new PreCandidate(all)));
         }
     }

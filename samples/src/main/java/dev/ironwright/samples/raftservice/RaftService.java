@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 @KeyValueService(transactions = true)
 @Replicated(Replacement.class)
 @CompatibleCode(
-        current = "4ae87950a12ab2fc",
-        earlier = {"1447248e3a23c9d8", "57156e0adb0aff9a", "12231cebd0ee7d5e"})
+        current = "b33e2fab2e8dcaed",
+        earlier = {"1447248e3a23c9d8", "57156e0adb0aff9a", "12231cebd0ee7d5e", "4ae87950a12ab2fc"})
 public final class RaftService
         implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Availability, Goals {
 

@@ -100,7 +100,8 @@ public interface Replication {
             if (ack.term() != self.term()) return stay();
             var progress = leader.progress(in.source());
             var next =
-                    leader.withProgress(in.source(), progress.acknowledge(ack.index(), ack.round()));
+                    leader.withProgress(
+                            in.source(), progress.acknowledge(ack.index(), ack.round()));
             return Leading.advanceCommitIndex(self.with(Server::part, next), at, parameters);
         }
     }

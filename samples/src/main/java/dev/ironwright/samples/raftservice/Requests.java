@@ -76,7 +76,8 @@ public interface Requests {
         private Outcome<Server> change(
                 Server self, Packet<Request> in, Set<HostId> members, Local at) {
             var latest = self.log().configuration();
-            if (latest.index() > self.commitIndex()) return skip("the last change is not committed");
+            if (latest.index() > self.commitIndex())
+                return skip("the last change is not committed");
             if (!self.hasCommittedInTerm()) return skip("has committed nothing in its term");
             var added = difference(members, latest.members());
             if (!self.leader().hasCaughtUp(added, self.commitIndex() - parameters.batchSize())) {

@@ -19,6 +19,7 @@ import java.util.Set;
 /// previously accepted value is reported. It then announces the decision to the other servers
 /// and the client. Only servers that know the decision serve reads. Each client writes once and
 /// then reads from the next server. The model is ported from Stateright.
+@CompatibleCode(current = "47a31ab7b52e29a5", earlier = "dc402c3abd451e7f")
 public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
 
     /// The register's initial value.
@@ -234,7 +235,9 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
             }
             var chosen =
                     new Attempt(
-                            attempt.safeProposal(), attempt.prepared, plus(attempt.acceptors, at.self()));
+                            attempt.safeProposal(),
+                            attempt.prepared,
+                            plus(attempt.acceptors, at.self()));
             var vote = new Vote(self.ballot, chosen.proposal());
             return to(new Server(self.ballot, Optional.of(chosen), Optional.of(vote), false))
                     .broadcast(at.peers(), new Accept(vote));

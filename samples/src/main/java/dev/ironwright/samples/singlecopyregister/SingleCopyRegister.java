@@ -12,6 +12,7 @@ import java.util.Optional;
 ///
 /// Servers do not communicate, so a read from one can miss a completed write to another. Each
 /// client writes once and then reads from the next server.
+@CompatibleCode(current = "70775159d0931eaf", earlier = "660eaea94ec2e199")
 public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bounds> {
 
     /// The register's initial value.

@@ -43,8 +43,8 @@ interface CrashRecovery {
                     in.messages()
                             .filter(it -> it.nonce() == self.nonce())
                             .filter(it -> isLatest(it, in))
-                            .flatMap(
-                                    it -> it.known().stream().map(known -> recoverFrom(self, it, known)))
+                            .flatMap(it ->
+                                    it.known().stream().map(known -> recoverFrom(self, it, known)))
                             .distinct()
                             .toList();
             if (states.isEmpty()) return skip("needs f+1 responses, one from the primary");

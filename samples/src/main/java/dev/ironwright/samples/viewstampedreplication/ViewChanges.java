@@ -57,7 +57,8 @@ interface ViewChanges {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<DoViewChange> in, Local at) {
             if (self.status() != Status.VIEW_CHANGE) return skip("is not changing views");
-            if (!bounds.primary(self.view()).equals(at.self())) return skip("is not the new primary");
+            if (!bounds.primary(self.view()).equals(at.self()))
+                return skip("is not the new primary");
             var sent = in.stream().filter(it -> it.message().view() == self.view()).toList();
             var quorums = quorums(sent, bounds.f() + 1);
             if (quorums.isEmpty()) return skip("too few DoViewChange messages");

@@ -92,7 +92,8 @@ class ByteLimitsTest {
     void laggingLearnerDropsItsOldestTruncatedVotes() {
         var learner = Learner.initial();
         for (int opn = 0; opn < 7; opn++) {
-            learner = learner.process2b(new HostId("replica", 0), new Message2b(BALLOT, opn, BATCH));
+            learner =
+                    learner.process2b(new HostId("replica", 0), new Message2b(BALLOT, opn, BATCH));
         }
         assertEquals(
                 Set.of(3L, 4L, 5L, 6L),
