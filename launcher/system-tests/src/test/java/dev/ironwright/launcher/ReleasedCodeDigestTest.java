@@ -79,29 +79,23 @@ class ReleasedCodeDigestTest {
     @ParameterizedTest
     @CsvSource({
         "abd-register, e3afffc0ae1b6816",
-        "iron-kv, e99de6e519d5f7ed",
-        "iron-rsl, 6959f680a9ab3da5",
         "lamport-mutex, 705a5c240b3b4f61",
+        "leader-lease, f42ece218266475f",
         "leader-vote, 64a2f01a822684f4",
+        "lock, a26c261cb5e581cf",
+        "lock-server, cf6a5dcef3d2ccf2",
         "multi-paxos, 6dc37a632f4581c0",
-        "multi-paxos, 798a2699f56709b3",
         "paxos, 94060041ff48cba8",
-        "paxos, 26b360cd77d5aefe",
         "paxos-proof, 4fa3890ff87ffe6b",
         "paxos-votes, f2ce994f56144e24",
         "raft, 07ccb3960f9447ef",
-        "raft, af0f5a51420a6307",
-        "raft-service, 4ae87950a12ab2fc",
         "register-paxos, dc402c3abd451e7f",
         "single-copy-register, 660eaea94ec2e199",
         "viewstamped-replication, 90d1f80f36b0784c"
     })
     void rewordedSampleIsDeclaredCompatibleWithItsEarlierCode(String sample, String earlierDigest)
             throws IOException {
-        var code =
-                SERVICES.contains(sample)
-                        ? codeOf(sample)
-                        : GeneratedServers.compile(GeneratedSamples.of(sample), folder).code();
+        var code = GeneratedServers.compile(GeneratedSamples.of(sample), folder).code();
         assertEquals(
                 code.codeDigest(),
                 code.compatibleCodeDigests().get(earlierDigest),

@@ -18,7 +18,7 @@ import java.util.Set;
 /// timestamp at a majority. A reader writes its result back to a majority before returning;
 /// otherwise a later read could return an older value. Each client performs one operation, and
 /// values are identified by their timestamps.
-@CompatibleCode(current = "c409ef7f25965fbe", earlier = "e3afffc0ae1b6816")
+@CompatibleCode(current = "1e4c88b925ce8bd3", earlier = "e3afffc0ae1b6816")
 public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
 
     private static final String UNWRITTEN = "unwritten";
@@ -263,7 +263,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         public Outcome<Replica> step(Replica self, Packet<Put> in, Local at) {
             var by = in.message().by();
             if (purpose == Purpose.WRITE && by != Kind.WRITER) return skip("is not a write");
-            if (self.stored.contains(in.source())) return skip("has stored it for this client");
+            if (self.stored.contains(in.source())) return skip("has stored this client's value");
             var newer = self.stamp.max(in.message().stamp());
             return to(new Replica(newer, self.queried, plus(self.stored, in.source())))
                     .send(in.source(), new Stored());
@@ -276,7 +276,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         public Outcome<Client> step(Client self, Inbox<Stored> in, Local at) {
             if (self.phase != Phase.PUT) return skip("is not in the store phase");
             int majority = at.hosts(Replica.class).size() / 2 + 1;
-            if (in.size() < majority) return skip("no majority has stored it");
+            if (in.size() < majority) return skip("no majority has stored the value");
             return to(self.with(Client::phase, Phase.DONE))
                     .send(at.self(), new Returned(self.stamp));
         }

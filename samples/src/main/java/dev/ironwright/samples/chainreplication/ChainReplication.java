@@ -51,7 +51,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             return servers.get(place);
         }
 
-        Chain replacing(int place, Server server) {
+        Chain withServer(int place, Server server) {
             return with(Chain::servers, replace(servers, place, server));
         }
 
@@ -78,12 +78,12 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         /// A server appends a write to its log and forwards it.
         Chain appendAndForward(int place, int write) {
             var logged =
-                    replacing(place, at(place).with(Server::log, append(at(place).log, write)));
+                    withServer(place, at(place).with(Server::log, append(at(place).log, write)));
             return successor(place).map(next -> logged.sending(next, write)).orElse(logged);
         }
 
         private Chain sending(int place, int write) {
-            return replacing(
+            return withServer(
                     place, at(place).with(Server::incoming, append(at(place).incoming, write)));
         }
     }
@@ -111,7 +111,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             if (!self.alive()) return skip("has crashed");
             if (self.incoming().isEmpty()) return skip("has no incoming write");
             return to(
-                    chain.replacing(place, self.with(Server::incoming, tail(self.incoming())))
+                    chain.withServer(place, self.with(Server::incoming, tail(self.incoming())))
                             .appendAndForward(place, self.incoming().getFirst()));
         }
     }
@@ -121,7 +121,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         @Override
         public Outcome<Chain> step(Chain chain) {
             if (chain.acknowledged.contains(write)) return skip("was acknowledged already");
-            if (!chain.tailServer().log().contains(write)) return skip("the tail does not have it");
+            if (!chain.tailServer().log().contains(write)) return skip("the tail lacks this write");
             return to(chain.with(Chain::acknowledged, plus(chain.acknowledged, write)));
         }
     }
@@ -134,7 +134,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             if (!chain.at(place).alive()) return skip("has crashed already");
             long crashed = chain.servers.stream().filter(server -> !server.alive()).count();
             if (crashed >= bounds.crashes) return skip("no more crashes are allowed");
-            var rest = chain.replacing(place, Server.CRASHED);
+            var rest = chain.withServer(place, Server.CRASHED);
             return to(rest.successor(place).map(next -> resendWrites(rest, next)).orElse(rest));
         }
 
@@ -143,7 +143,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             var log = chain.at(place).log();
             var longer = chain.at(chain.predecessor(place)).log();
             var missedWrites = List.copyOf(longer.subList(log.size(), longer.size()));
-            return chain.replacing(place, new Server(true, log, missedWrites));
+            return chain.withServer(place, new Server(true, log, missedWrites));
         }
     }
 

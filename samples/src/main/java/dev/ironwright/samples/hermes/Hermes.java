@@ -93,7 +93,7 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         public Outcome<Node> step(Node self, Membership view, Local at) {
             if (view.excludes(at.self())) return skip("has failed");
             if (self.mode != Mode.VALID) return skip("has no valid copy");
-            if (self.stamp.version == bounds.lastVersion) return skip("no version is left");
+            if (self.stamp.version == bounds.lastVersion) return skip("this is the last version");
             return invalidate(Mode.WRITE, new Stamp(self.stamp.version + 1, at.index()), view, at);
         }
     }
@@ -144,7 +144,7 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         @Override
         public Outcome<Node> step(Node self, Packet<Val> in, Local at) {
             if (view.excludes(at.self())) return skip("has failed");
-            if (!in.message().stamp.equals(self.stamp)) return skip("has another stamp");
+            if (!in.message().stamp.equals(self.stamp)) return skip("has a different timestamp");
             return to(self.with(Node::mode, Mode.VALID));
         }
     }
@@ -167,7 +167,7 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         public Outcome<Node> step(Node self, Membership view, Local at) {
             if (view.excludes(at.self())) return skip("has failed");
             if (view.epoch == bounds.failures || view.alive.size() == 2)
-                return skip("no failure is left");
+                return skip("no more failures are allowed");
             return to(self).write(new Membership(minus(view.alive, at.self()), view.epoch + 1));
         }
     }

@@ -186,10 +186,11 @@ public record Bounds(
 
     /// Returns the distinct ranges over `keys`, and an empty range if `careless` is set.
     public List<KeyRange> ranges() {
-        var ends = new ArrayList<KeyPlus>(List.of(KeyRange.ALL.klo()));
-        keys.stream().skip(1).map(KeyPlus.Key::new).forEach(ends::add);
-        ends.add(KeyRange.ALL.khi());
-        return Sets.cartesianProduct(ImmutableList.of(Sets.newTreeSet(ends), Sets.newTreeSet(ends)))
+        var boundaries = new ArrayList<KeyPlus>(List.of(KeyRange.ALL.klo()));
+        keys.stream().skip(1).map(KeyPlus.Key::new).forEach(boundaries::add);
+        boundaries.add(KeyRange.ALL.khi());
+        return Sets.cartesianProduct(
+                        ImmutableList.of(Sets.newTreeSet(boundaries), Sets.newTreeSet(boundaries)))
                 .stream()
                 .map(pair -> new KeyRange(pair.getFirst(), pair.getLast()))
                 .filter(range -> !range.isEmpty() || careless && range.equals(KeyRange.NONE))

@@ -58,7 +58,8 @@ interface CallerActions {
     record Route(boolean completes) implements Receive<Caller, Frame> {
         @Override
         public Outcome<Caller> step(Caller self, Packet<Frame> in, Local at) {
-            if (!self.reaches(in.source()) || in.message() instanceof Ack) return skip("is lost");
+            if (!self.reaches(in.source()) || in.message() instanceof Ack)
+                return skip("is an ack, or its sender is unreachable");
             var out = new ArrayList<Packet<Frame>>();
             var next = self.router().receive(in.source(), in.message(), out);
             if (completes != (self.router().pending().isPresent() && next.pending().isEmpty())) {

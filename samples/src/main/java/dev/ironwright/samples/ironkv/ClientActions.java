@@ -45,7 +45,7 @@ interface ClientActions {
     record ReceiveAnswer(Bounds bounds) implements Receive<Client, Frame> {
         @Override
         public Outcome<Client> step(Client self, Packet<Frame> in, Local at) {
-            if (!(in.message() instanceof SingleMessage message)) return skip("has no payload");
+            if (!(in.message() instanceof SingleMessage message)) return skip("is only an ack");
             if (!self.sd().isNext(in.source(), message)) return skip("is out of sequence");
             if (self.waiting().isEmpty()) return skip("is not waiting for a reply");
             var ack = new Ack(message.seqno());
@@ -83,7 +83,8 @@ interface ClientActions {
     record Forge(KeyRange range, HostId host, Bounds bounds) implements HostAction<Administrator> {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {
-            if (self.forgeries() == bounds.forgeries()) return skip("has no forgery left");
+            if (self.forgeries() == bounds.forgeries())
+                return skip("has reached its limit on forgeries");
             return self.with(Administrator::forgeries, self.forgeries() + 1)
                     .sending(new Delegate(range, Hashtable.EMPTY), host);
         }

@@ -45,11 +45,11 @@ interface DeliveryLiveness {
         public List<Link> links() {
             var message = new SingleMessage(seqno, receiver.id(), delegate);
             var sent = sender.state().sd().to(receiver.id()).unAcked().contains(message);
-            int taken = receiver.state().sd().tombstone(sender.id());
+            int lastReceived = receiver.state().sd().tombstone(sender.id());
             return List.of(
-                    link("it is to be taken next", sent && taken == seqno - 1)
+                    link("it is to be taken next", sent && lastReceived == seqno - 1)
                             .byDelivery(new Packet<>(sender.id(), receiver.id(), message)),
-                    link("it was taken", sent && taken >= seqno)
+                    link("it was taken", sent && lastReceived >= seqno)
                             .byDelivery(new Packet<>(receiver.id(), sender.id(), new Ack(seqno))));
         }
 

@@ -113,15 +113,15 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
     }
 
     private Hashtable filter(IntPredicate wanted) {
-        TreePMap<Integer, Integer> left = PersistentMaps.copyOf(values);
+        TreePMap<Integer, Integer> remaining = PersistentMaps.copyOf(values);
         for (int key : values.keySet()) {
-            if (!wanted.test(key)) left = left.minus(key);
+            if (!wanted.test(key)) remaining = remaining.minus(key);
         }
         TreePMap<String, String> rest = PersistentMaps.copyOf(strings);
         for (var key : strings.keySet()) {
             if (!wanted.test(slot(key))) rest = rest.minus(key);
         }
-        return new Hashtable(left, rest);
+        return new Hashtable(remaining, rest);
     }
 
     @Override

@@ -158,9 +158,10 @@ public interface BallotInvariants {
 
     /// Returns whether the replica has finished phase 1 of `bal`, or is not its proposer.
     private static boolean reachedState2(At<Replica> primary, Ballot bal) {
-        var mine = ballot(primary.state());
+        var ownBallot = ballot(primary.state());
         return bal.proposerId() != primary.id().index()
-                || bal.isBefore(mine)
-                || bal.equals(mine) && primary.state().proposer().currentState() != Phase.PHASE_1;
+                || bal.isBefore(ownBallot)
+                || bal.equals(ownBallot)
+                        && primary.state().proposer().currentState() != Phase.PHASE_1;
     }
 }

@@ -30,10 +30,11 @@ public interface ElectionInvariants {
         public boolean holds() {
             var before = replica.before().election();
             var after = replica.after().election();
-            long twice = bounds.parameters().boundedSum(before.epochLength(), before.epochLength());
+            long doubled =
+                    bounds.parameters().boundedSum(before.epochLength(), before.epochLength());
             return after.currentView().equals(before.currentView())
                     ? after.epochLength() <= before.epochLength()
-                    : after.epochLength() == twice;
+                    : after.epochLength() == doubled;
         }
     }
 
@@ -44,11 +45,11 @@ public interface ElectionInvariants {
         public boolean holds() {
             var before = replica.before().election();
             var after = replica.after().election();
-            boolean clean = before.requestsReceivedPrevEpochs().isEmpty();
-            if (clean && isOver(before, after)) {
+            boolean hasNoOldRequests = before.requestsReceivedPrevEpochs().isEmpty();
+            if (hasNoOldRequests && isOver(before, after)) {
                 return after.epochLength() == bounds.parameters().baselineViewTimeoutPeriod();
             }
-            return clean || after.epochLength() >= before.epochLength();
+            return hasNoOldRequests || after.epochLength() >= before.epochLength();
         }
 
         /// Returns whether a timeout period (epoch) ended in this step without a view change.

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 @KeyValueService(when = "application=key_value", transactions = true)
 @Replicated(Replacement.class)
 @CompatibleCode(
-        current = "3e895a328efcd6e2",
+        current = "1a40079c17ae986d",
         earlier = {"e7d63a37603bcf96", "d0a7c612e958c472", "9b0c7d777f7940d6", "6959f680a9ab3da5"})
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
@@ -117,7 +117,7 @@ public final class IronRsl
         }
 
         /// The actions that a round-robin scheduler may have to skip.
-        List<Integer> passes() {
+        List<Integer> skippableActions() {
             return parameters.scheduler() == Scheduling.ROUND_ROBIN
                     ? List.of(
                             SchedulerActions.NOMINATE,

@@ -84,7 +84,7 @@ public interface MessageHandlers {
             if (!promise.bal().equals(proposer.maxBallotISent1a())) return skip("is stale");
             if (proposer.currentState() != Phase.PHASE_1) return skip("is not in phase 1");
             if (proposer.received1bPackets().containsKey(in.source())) {
-                return skip("has heard this promise");
+                return skip("already has this promise");
             }
             var acceptor = self.acceptor().truncateLog(promise.logTruncationPoint());
             return to(
@@ -142,10 +142,11 @@ public interface MessageHandlers {
             var c = Constants.of(at, parameters);
             var learner = self.learner();
             var vote = in.message();
-            if (!self.executor().wantsVotesFor(vote.opn())) return skip("has decided");
+            if (!self.executor().wantsVotesFor(vote.opn()))
+                return skip("the slot is already decided");
             if (!c.isReplica(in.source())) return skip("is not from a replica");
             if (vote.bal().isBefore(learner.maxBallotSeen())) return skip("is stale");
-            if (learner.hasVote(in.source(), vote)) return skip("has heard this vote");
+            if (learner.hasVote(in.source(), vote)) return skip("already has this vote");
             return to(self.with(Replica::learner, learner.process2b(in.source(), vote)));
         }
     }
@@ -164,7 +165,7 @@ public interface MessageHandlers {
             var request = in.message();
             if (!c.isReplica(in.source())) return skip("is not from a replica");
             if (!executor.maxBalReflected().isAtMost(request.bal())) {
-                return skip("reflects a newer ballot");
+                return skip("has executed in a newer ballot");
             }
             if (executor.opsComplete() < request.opn()) return skip("has not executed that slot");
             return to(self).send(

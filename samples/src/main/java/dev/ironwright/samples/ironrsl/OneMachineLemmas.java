@@ -76,11 +76,11 @@ interface OneMachineLemmas {
             if (!executesChosenBatches(votes, bounds)) return true;
             return replicas.states()
                             .map(Replica::executor)
-                            .allMatch(it -> isRight(it.app(), it.opsComplete()))
-                    && transfers.messages().allMatch(it -> isRight(it.app(), it.opn()));
+                            .allMatch(it -> matchesStateMachine(it.app(), it.opsComplete()))
+                    && transfers.messages().allMatch(it -> matchesStateMachine(it.app(), it.opn()));
         }
 
-        private boolean isRight(Application.State app, long slots) {
+        private boolean matchesStateMachine(Application.State app, long slots) {
             return app.equals(stateAfter(slots, bounds.parameters()));
         }
     }

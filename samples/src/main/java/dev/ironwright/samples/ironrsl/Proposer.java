@@ -80,10 +80,10 @@ public record Proposer(
 
     @Opaque
     private Map<HostId, Long> unansweredSeqnos(Application.State app, RequestBatch executed) {
-        var left = Persistent.copyOf(highestSeqnoRequestedByClientThisView);
+        var remaining = Persistent.copyOf(highestSeqnoRequestedByClientThisView);
         for (var request : executed.requests()) {
             var client = request.client();
-            var highest = left.get(client);
+            var highest = remaining.get(client);
             if (highest == null) continue;
             long answered = app.newestReply(client).map(Reply::seqno).orElse(-1L);
             if (app instanceof Application.Once
@@ -92,10 +92,10 @@ public record Proposer(
                 answered = Math.max(answered, request.seqno());
             }
             if (highest <= answered) {
-                left = left.minus(client);
+                remaining = remaining.minus(client);
             }
         }
-        return left;
+        return remaining;
     }
 
     /// Phase 1a: starts the ballot that is its current view, with all requests that wait.
@@ -171,13 +171,13 @@ public record Proposer(
     }
 
     Proposer nominatingNewValue(RequestBatch batch, long clock, Parameters parameters) {
-        var left = requestQueue.stream().skip(batch.requests().size()).toList();
+        var remaining = requestQueue.stream().skip(batch.requests().size()).toList();
         var timer =
-                left.isEmpty()
+                remaining.isEmpty()
                         ? Optional.<Long>empty()
                         : Optional.of(parameters.boundedSum(clock, parameters.maxBatchDelay()));
         return advancingSlot()
-                .with(Proposer::requestQueue, left)
+                .with(Proposer::requestQueue, remaining)
                 .with(Proposer::incompleteBatchTimer, timer);
     }
 

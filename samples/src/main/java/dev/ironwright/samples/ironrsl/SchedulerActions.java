@@ -147,9 +147,9 @@ public interface SchedulerActions {
         private Outcome<Replica> act(Replica self, Local at) {
             var c = Constants.of(at, parameters);
             var executor = self.executor();
-            if (executor.nextOpToExecute().isPresent()) return skip("has decided");
+            if (executor.nextOpToExecute().isPresent()) return skip("the slot is already decided");
             var tuple = self.learner().tuple(executor.opsComplete());
-            if (tuple.isEmpty()) return skip("has heard no vote for the next slot");
+            if (tuple.isEmpty()) return skip("has no vote for the next slot");
             int votes = tuple.get().received2bMessageSenders().size();
             if (votes < c.quorum()) return skip("no quorum has voted");
             var batch = tuple.get().candidateLearnedValue();

@@ -163,11 +163,12 @@ public interface SearchLimits {
 
     /// Advances the round-robin scheduler past an action that the bounds exclude.
     @Triggered(Trigger.AUTOMATIC)
-    record PassTurn(@In("passes") int action, Bounds bounds) implements HostAction<Replica> {
+    record PassTurn(@In("skippableActions") int action, Bounds bounds)
+            implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
             if (self.nextActionIndex() != action) return skip("it is the turn of another action");
-            if (!bounds.excludes(action, self)) return skip("the bounds allow this action");
+            if (!bounds.excludes(action, self)) return skip("need not skip its turn");
             return to(self.with(Replica::nextActionIndex, (action + 1) % Scheduling.ACTIONS));
         }
     }

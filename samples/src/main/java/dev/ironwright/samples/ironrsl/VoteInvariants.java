@@ -115,10 +115,12 @@ public interface VoteInvariants {
         }
 
         private boolean remembers(Message2b cast) {
-            return voteOf(sender, cast.opn()).filter(kept -> isAsNew(kept, cast)).isPresent();
+            return voteOf(sender, cast.opn())
+                    .filter(kept -> isAtLeastAsRecent(kept, cast))
+                    .isPresent();
         }
 
-        private static boolean isAsNew(Vote kept, Message2b cast) {
+        private static boolean isAtLeastAsRecent(Vote kept, Message2b cast) {
             return cast.bal().isBefore(kept.maxValueBal())
                     || cast.bal().equals(kept.maxValueBal()) && cast.val().equals(kept.maxVal());
         }

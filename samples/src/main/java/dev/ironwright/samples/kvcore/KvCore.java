@@ -138,7 +138,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
             implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (low > high || host.equals(at.self())) return skip("would move nothing");
+            if (low > high || host.equals(at.self())) return skip("no key would change owner");
             var channel = self.to(host);
             if (channel.last == bounds.maxSeqno) return skip("has used all sequence numbers");
             int seqno = channel.last + 1;

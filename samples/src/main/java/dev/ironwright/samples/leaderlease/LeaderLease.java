@@ -11,6 +11,7 @@ import java.util.Optional;
 /// another only after it has expired on the arbiter's clock. A leader steps down early by the
 /// maximum skew, in case its clock is slow. No revocation message is needed, so the protocol is
 /// safe under network partitions.
+@CompatibleCode(current = "e52d92b8694ca8c4", earlier = "f42ece218266475f")
 public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
 
     /// The bounds of the search.
@@ -32,7 +33,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         }
 
         /// True when there are two servers to be cut off from each other, and time to notice.
-        boolean canFallApart() {
+        boolean canExpireInPartition() {
             return servers > 1 && partitions > 0 && lastTick > length && length > skew;
         }
     }
@@ -147,7 +148,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
     }
 
     /// A new leader can take over while the old one is partitioned from it.
-    @When("canFallApart")
+    @When("canExpireInPartition")
     public record LeadsOn(At<Server> old, At<Server> leader, Environment now, Bounds bounds)
             implements Reachable {
         @Override

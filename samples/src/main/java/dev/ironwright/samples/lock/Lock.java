@@ -14,6 +14,7 @@ import java.util.stream.StreamSupport;
 ///
 /// Each transfer carries an increasing epoch number, so that hosts can reject stale transfers.
 /// The lock is safe even though the network may lose, duplicate, delay and reorder packets.
+@CompatibleCode(current = "da1f4ab5fdd22497", earlier = "a26c261cb5e581cf")
 public final class Lock implements Protocol<Lock.Bounds> {
 
     /// The bounds of the search.
@@ -35,11 +36,11 @@ public final class Lock implements Protocol<Lock.Bounds> {
             return LongStream.rangeClosed(0, lastEpoch).boxed().toList();
         }
 
-        boolean comesRound() {
+        boolean reachesEveryHost() {
             return fair && lastEpoch >= hosts;
         }
 
-        boolean isHandedOn() {
+        boolean allowsTransfer() {
             return lastEpoch > 1;
         }
     }
@@ -79,7 +80,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
 
         /// Whether this host was given the lock in this epoch.
-        boolean gave(long epoch, HostId host) {
+        boolean wasHeldBy(long epoch, HostId host) {
             return 1 <= epoch
                     && epoch <= holders.size()
                     && holders.get((int) epoch - 1).equals(host);
@@ -150,7 +151,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         @Override
         public boolean holds() {
             long epoch = transfer.message().epoch();
-            return epoch >= 2 && history.gave(epoch, transfer.destination());
+            return epoch >= 2 && history.wasHeldBy(epoch, transfer.destination());
         }
     }
 
@@ -159,12 +160,13 @@ public final class Lock implements Protocol<Lock.Bounds> {
         @Override
         public List<Part> parts() {
             boolean held = host.state().held();
+            long epoch = host.state().epoch();
             return List.of(
-                    implies("the holder knows the epoch", held, () -> isNow(host.state().epoch())),
+                    implies("the holder knows the epoch", held, () -> isNewest(epoch)),
                     implies("the holder is the last one", held, () -> isLast(host.id())));
         }
 
-        private boolean isNow(long epoch) {
+        private boolean isNewest(long epoch) {
             return epoch == history.holders().size();
         }
 
@@ -192,7 +194,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            return service.gave(locked.message().epoch(), locked.source());
+            return service.wasHeldBy(locked.message().epoch(), locked.source());
         }
     }
 
@@ -200,8 +202,9 @@ public final class Lock implements Protocol<Lock.Bounds> {
     public record PastIsPast(At<Host> host, History history, int epoch) implements Invariant {
         @Override
         public boolean holds() {
-            boolean over = epoch < history.holders().size();
-            return !(over && history.gave(epoch, host.id())) || host.state().epoch() >= epoch;
+            boolean isPast = epoch < history.holders().size();
+            return !(isPast && history.wasHeldBy(epoch, host.id()))
+                    || host.state().epoch() >= epoch;
         }
     }
 
@@ -214,25 +217,26 @@ public final class Lock implements Protocol<Lock.Bounds> {
     }
 
     /// Every host eventually holds the lock.
-    @When("comesRound")
+    @When("reachesEveryHost")
     public record EveryHostGetsTheLock(At<Host> host, Hosts<Host> all) implements Chain {
         @Override
         public List<Link> links() {
             var links = new ArrayList<Link>();
             for (int i = 0; i < host.id().index(); i++) {
-                var giver = all.all().get(i);
-                var taker = all.all().get(i + 1).id();
+                var sender = all.all().get(i);
+                var receiver = all.all().get(i + 1).id();
                 int epoch = i + 1;
                 var inFlight = last() == epoch && all.states().noneMatch(Host::held);
                 links.add(
                         link(
                                         "host %d holds it".formatted(i),
-                                        giver.state().equals(new Host(true, epoch)))
-                                .by(Grant.class, giver.id()));
+                                        sender.state().equals(new Host(true, epoch)))
+                                .by(Grant.class, sender.id()));
                 links.add(
                         link("it is on its way to host %d".formatted(i + 1), inFlight)
                                 .byDelivery(
-                                        new Packet<>(giver.id(), taker, new Transfer(epoch + 1))));
+                                        new Packet<>(
+                                                sender.id(), receiver, new Transfer(epoch + 1))));
             }
             return links;
         }
@@ -257,7 +261,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
     }
 
     /// A host can announce that it has acquired the lock.
-    @When("isHandedOn")
+    @When("allowsTransfer")
     public record TakingIsAnnounced(Packet<Locked> locked) implements Reachable {
         @Override
         public boolean holds() {

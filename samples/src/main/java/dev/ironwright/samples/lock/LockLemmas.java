@@ -17,7 +17,8 @@ interface LockLemmas {
         @Override
         public boolean holds() {
             long epoch = host.state().epoch();
-            return !history.holders().isEmpty() && (epoch == 0 || history.gave(epoch, host.id()));
+            return !history.holders().isEmpty()
+                    && (epoch == 0 || history.wasHeldBy(epoch, host.id()));
         }
     }
 
@@ -27,7 +28,7 @@ interface LockLemmas {
         @Override
         public boolean holds() {
             int epoch = history.holders().size();
-            if (!history.gave(epoch, host.id()) || host.state().held()) return true;
+            if (!history.wasHeldBy(epoch, host.id()) || host.state().held()) return true;
             return host.state().epoch() < epoch
                     && sent.messages().anyMatch(it -> it.epoch() == epoch);
         }
@@ -40,7 +41,7 @@ interface LockLemmas {
             int epoch = host.id().index() + 1;
             int last = history.holders().size();
             if (epoch > last) return true;
-            return history.gave(epoch, host.id())
+            return history.wasHeldBy(epoch, host.id())
                     && (epoch == last || host.state().epoch() >= epoch);
         }
     }

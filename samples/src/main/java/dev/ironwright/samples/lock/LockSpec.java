@@ -24,7 +24,7 @@ public final class LockSpec implements Specification<LockSpec.Bounds> {
     public record Service(List<HostId> history) {
 
         /// Whether this host was the holder in this epoch.
-        boolean gave(long epoch, HostId host) {
+        boolean wasHeldBy(long epoch, HostId host) {
             return 1 <= epoch
                     && epoch <= history.size()
                     && history.get((int) epoch - 1).equals(host);

@@ -86,8 +86,8 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
         @Override
         public boolean holds() {
             var log = backup.state().log();
-            var whole = primary.state().log();
-            return log.size() <= whole.size() && whole.subList(0, log.size()).equals(log);
+            var primaryLog = primary.state().log();
+            return log.size() <= primaryLog.size() && primaryLog.subList(0, log.size()).equals(log);
         }
     }
 

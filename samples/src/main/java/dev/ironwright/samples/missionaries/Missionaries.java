@@ -52,7 +52,7 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
             implements SharedAction<River> {
         @Override
         public Outcome<River> step(River river) {
-            if (missionaries + cannibals == 0) return skip("nobody rows");
+            if (missionaries + cannibals == 0) return skip("the boat is empty");
             if (missionaries + cannibals > bounds.boat) return skip("the boat is too small");
             int leaving = river.boat == Bank.FIRST ? 1 : -1;
             int m = river.missionaries - leaving * missionaries;

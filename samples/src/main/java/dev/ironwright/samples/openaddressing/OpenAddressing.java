@@ -118,7 +118,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     }
 
     /// Returns a key's home slot. The mapping preserves key order.
-    static int home(int key, int keys, int count) {
+    static int homeSlot(int key, int keys, int count) {
         return (key - 1) * count / keys;
     }
 
@@ -127,10 +127,10 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         var start =
                 new Adder(
                         Place.READING_COUNT, Math.max(1, bounds.keys() - 1), 0, 0, 0, 0, List.of());
-        int room = bounds.slots() * (bounds.keys() < bounds.slots() ? 1 : 8) + 1;
+        int capacity = bounds.slots() * (bounds.keys() < bounds.slots() ? 1 : 8) + 1;
         return new Setup()
                 .hosts(Adder.class, bounds.threads(), _ -> Outcome.to(start))
-                .shared(new Memory(Collections.nCopies(room, 0), bounds.slots(), false))
+                .shared(new Memory(Collections.nCopies(capacity, 0), bounds.slots(), false))
                 .symmetric(Adder.class);
     }
 
@@ -138,7 +138,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record ReadCount(Bounds bounds) implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            int home = home(self.key, bounds.keys(), memory.count);
+            int home = homeSlot(self.key, bounds.keys(), memory.count);
             return switch (self.place) {
                 case READING_COUNT -> to(self.at(Place.LOOKING, memory.count, home));
                 case READING_COUNT_AGAIN -> to(self.at(Place.LOOKING_AGAIN, memory.count, home));
@@ -226,10 +226,10 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.carried == 0) return skip("has no key to put back");
-            int home = home(self.carried, bounds.keys(), 2 * self.count);
-            boolean gathers = self.place == Place.GATHERING;
-            int slot = gathers ? self.free - 1 : Math.max(self.free, home);
-            return to(self.moving(self.place, self.slot, gathers ? slot : slot + 1, 0))
+            int home = homeSlot(self.carried, bounds.keys(), 2 * self.count);
+            boolean isGathering = self.place == Place.GATHERING;
+            int slot = isGathering ? self.free - 1 : Math.max(self.free, home);
+            return to(self.moving(self.place, self.slot, isGathering ? slot : slot + 1, 0))
                     .write(memory.storing(slot, self.carried));
         }
     }
@@ -283,7 +283,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         }
 
         private int found(int key) {
-            return memory.find(key, home(key, bounds.keys(), memory.count));
+            return memory.find(key, homeSlot(key, bounds.keys(), memory.count));
         }
     }
 

@@ -315,10 +315,13 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
             boolean votes = !after.vote().equals(before.vote());
             return List.of(
                     part("promises grow", after.promised() >= before.promised()),
-                    implies("votes are as new as the promise", votes, () -> isNewIn(after)));
+                    implies(
+                            "votes are as new as the promise",
+                            votes,
+                            () -> respectsPromise(after)));
         }
 
-        private boolean isNewIn(Acceptor after) {
+        private boolean respectsPromise(Acceptor after) {
             return after.vote().map(Vote::ballot).orElse(0) >= acceptor.before().promised();
         }
     }

@@ -22,7 +22,7 @@ interface Byzantine {
     record Equivocate(int view, HostId replica, Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            if (!bounds.isFaulty(at.self())) return skip("is correct");
+            if (!bounds.isFaulty(at.self())) return skip("is not Byzantine");
             if (!bounds.isPrimary(at.self(), view)) return skip("is not the primary");
             if (bounds.isFaulty(replica)) return skip("deceives only correct replicas");
             var others = at.peers().stream().filter(it -> !it.equals(replica)).toList();
@@ -35,7 +35,7 @@ interface Byzantine {
     record VoteForBoth(int view, Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            if (!bounds.isFaulty(at.self())) return skip("is correct");
+            if (!bounds.isFaulty(at.self())) return skip("is not Byzantine");
             var red = new Proposal(view, Value.RED);
             var green = new Proposal(view, Value.GREEN);
             return to(self).broadcast(at.peers(), new Prepare(red))
@@ -49,7 +49,7 @@ interface Byzantine {
     record HideCertificate(int view, Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            if (!bounds.isFaulty(at.self())) return skip("is correct");
+            if (!bounds.isFaulty(at.self())) return skip("is not Byzantine");
             if (view == 0) return skip("view 0 has no view change");
             return to(self).broadcast(at.peers(), new ViewChange(view, Optional.empty()));
         }
@@ -67,7 +67,7 @@ interface Byzantine {
 
         @Override
         public Outcome<Replica> step(Replica self, Inbox<Endorsement> in, Local at) {
-            if (!bounds.isFaulty(at.self())) return skip("is correct");
+            if (!bounds.isFaulty(at.self())) return skip("is not Byzantine");
             if (earlier >= view) return skip("the certificate is not from an earlier view");
             var senders = in.sources(_ -> true);
             long signatures =

@@ -171,7 +171,7 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             if (self.view != view) return skip("is in another view");
             if (!bounds.isPrimary(at.self(), view)) return skip("is not the primary");
             if (self.accepted.isPresent()) return skip("has proposed");
-            if (view > 0 && !isJustified(value, in, bounds)) return skip("no quorum allows it");
+            if (view > 0 && !isJustified(value, in, bounds)) return skip("no quorum justifies it");
             return to(self.with(Replica::accepted, Optional.of(value)))
                     .broadcast(at.peers(), new Proposal(view, value).announcement());
         }
@@ -193,9 +193,9 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             if (self.accepted.isPresent()) return skip("has accepted a proposal");
             var proposers = in.sources(it -> it instanceof Endorsement);
             if (proposers.stream().noneMatch(it -> bounds.isPrimary(it, view))) {
-                return skip("the primary has not proposed it");
+                return skip("the primary has not proposed this value");
             }
-            if (view > 0 && !isJustified(value, in, bounds)) return skip("it is not justified");
+            if (view > 0 && !isJustified(value, in, bounds)) return skip("is not justified");
             return to(self.with(Replica::accepted, Optional.of(value)))
                     .broadcast(at.peers(), new Prepare(new Proposal(view, value)));
         }
@@ -214,7 +214,8 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             var proposal = new Proposal(view, value);
             if (bounds.isFaulty(at.self())) return skip("is Byzantine");
             if (self.view != view) return skip("is in another view");
-            if (!self.accepted.equals(Optional.of(value))) return skip("has not accepted it");
+            if (!self.accepted.equals(Optional.of(value)))
+                return skip("has not accepted this value");
             if (viewOf(self.prepared) == view) return skip("is prepared");
             if (!isQuorum(in.sources(_ -> true), at, bounds)) return skip("no quorum has accepted");
             return to(self.with(Replica::prepared, Optional.of(proposal)))
@@ -234,7 +235,7 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
         public Outcome<Replica> step(Replica self, Inbox<Commit> in, Local at) {
             var proposal = new Proposal(view, value);
             if (bounds.isFaulty(at.self())) return skip("is Byzantine");
-            if (self.decided.isPresent()) return skip("has decided");
+            if (self.decided.isPresent()) return skip("has already decided");
             if (self.view != view) return skip("is in another view");
             if (!self.prepared.equals(Optional.of(proposal))) return skip("is not prepared");
             if (!isQuorum(in.sources(_ -> true), at, bounds)) return skip("no quorum is prepared");

@@ -39,7 +39,7 @@ interface Replication {
     record SendHeartbeat(Raft.Bounds bounds) implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
-            if (!bounds.heartbeats()) return skip("a search needs no heartbeats");
+            if (!bounds.heartbeats()) return skip("heartbeats are disabled");
             return self.leads() ? replicate(self, at) : skip("is not the leader");
         }
     }

@@ -17,7 +17,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
     public record Bounds(@Default("3") @Range(min = 1, max = 10) int actors) {
 
         /// The actors by number, from 1.
-        public List<Integer> everybody() {
+        public List<Integer> allActors() {
             return range(1, actors);
         }
     }
@@ -41,7 +41,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
     }
 
     /// An actor queues up, to read or to write.
-    public record Queue(@In("everybody") int actor, Wish wish) implements SharedAction<Resource> {
+    public record Queue(@In("allActors") int actor, Wish wish) implements SharedAction<Resource> {
         @Override
         public Outcome<Resource> step(Resource self) {
             var request = new Request(wish, actor);
@@ -67,7 +67,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
     }
 
     /// An actor stops reading or writing.
-    public record Stop(@In("everybody") int actor) implements SharedAction<Resource> {
+    public record Stop(@In("allActors") int actor) implements SharedAction<Resource> {
         @Override
         public Outcome<Resource> step(Resource self) {
             if (self.readers.contains(actor)) {

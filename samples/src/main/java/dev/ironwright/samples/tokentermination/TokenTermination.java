@@ -106,8 +106,8 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         @Override
         public Outcome<Ring> step(Ring ring) {
             if (ring.token != 0) return skip("a probe is in progress");
-            if (reason == Reason.NODE_IS_DONE) return skip("being idle starts no probe");
-            if (!reason.appliesTo(ring)) return skip("this condition does not hold");
+            if (reason == Reason.NODE_IS_DONE) return skip("an idle node is no reason for a probe");
+            if (!reason.appliesTo(ring)) return skip("the given reason does not apply");
             var white = ring.withNode(0, ring.at(0).active(), Color.WHITE);
             return to(new Ring(white.nodes, ring.nodes.size() - 1, Color.WHITE));
         }
@@ -120,7 +120,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
             var self = ring.at(node);
             if (node == 0) return skip("node 0 only initiates probes");
             if (ring.token != node) return skip("does not have the token");
-            if (!reason.appliesTo(ring)) return skip("this condition does not hold");
+            if (!reason.appliesTo(ring)) return skip("the given reason does not apply");
             var white = ring.withNode(node, self.active(), Color.WHITE);
             var color = self.color() == Color.BLACK ? Color.BLACK : ring.color;
             return to(new Ring(white.nodes, node - 1, color));

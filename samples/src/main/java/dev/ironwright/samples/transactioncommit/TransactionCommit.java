@@ -64,7 +64,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         @Override
         public Outcome<Transaction> step(Transaction all) {
             if (all.of(manager) != Stage.PREPARED) return skip("is not prepared");
-            if (!all.canCommit()) return skip("somebody is not prepared");
+            if (!all.canCommit()) return skip("a manager is not prepared");
             return to(new Transaction(replace(all.stages, manager, Stage.COMMITTED)));
         }
     }
@@ -74,8 +74,9 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         @Override
         public Outcome<Transaction> step(Transaction all) {
             var stage = all.of(manager);
-            if (stage != Stage.WORKING && stage != Stage.PREPARED) return skip("has finished");
-            if (all.stages.contains(Stage.COMMITTED)) return skip("somebody has committed");
+            if (stage != Stage.WORKING && stage != Stage.PREPARED)
+                return skip("has committed or aborted");
+            if (all.stages.contains(Stage.COMMITTED)) return skip("a manager has committed");
             return to(new Transaction(replace(all.stages, manager, Stage.ABORTED)));
         }
     }

@@ -173,14 +173,14 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
             implements Chain {
         @Override
         public List<Link> links() {
-            var made = decider.state().decision();
+            var decision = decider.state().decision();
             var self = manager.id();
             return List.of(
-                    link("nothing is decided", made == Decision.NONE)
+                    link("nothing is decided", decision == Decision.NONE)
                             .by(DecideToAbort.class, decider.id()),
-                    link("it was decided to commit", made == Decision.COMMIT)
+                    link("it was decided to commit", decision == Decision.COMMIT)
                             .by(ObeyCommit.class, self),
-                    link("it was decided to abort", made == Decision.ABORT)
+                    link("it was decided to abort", decision == Decision.ABORT)
                             .by(ObeyAbort.class, self));
         }
 

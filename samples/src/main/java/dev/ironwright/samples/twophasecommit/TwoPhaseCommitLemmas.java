@@ -15,7 +15,7 @@ import dev.ironwright.samples.twophasecommit.TwoPhaseCommit.TwoPhaseMessage;
 interface TwoPhaseCommitLemmas {
 
     /// Returns true if the manager has stopped working, and has not aborted on its own.
-    private static boolean waitsOrObeys(
+    private static boolean isPreparedOrFollowsDecision(
             At<ResourceManager> manager, At<TransactionManager> decider) {
         var stage = manager.state().stage();
         return stage != Stage.WORKING
@@ -84,7 +84,8 @@ interface TwoPhaseCommitLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            return !prepared.source().equals(manager.id()) || waitsOrObeys(manager, decider);
+            return !prepared.source().equals(manager.id())
+                    || isPreparedOrFollowsDecision(manager, decider);
         }
     }
 
@@ -94,7 +95,7 @@ interface TwoPhaseCommitLemmas {
         @Override
         public boolean holds() {
             return !decider.state().prepared().contains(manager.id())
-                    || waitsOrObeys(manager, decider);
+                    || isPreparedOrFollowsDecision(manager, decider);
         }
     }
 

@@ -44,7 +44,8 @@ interface NormalOperation {
             var prepare = in.message();
             if (!self.isNormal()) return skip("its status is not normal");
             if (prepare.view() != self.view()) return skip("is in another view");
-            if (prepare.needs() > self.opNumber()) return skip("lacks earlier operations");
+            if (prepare.requiredOpNumber() > self.opNumber())
+                return skip("lacks earlier operations");
             if (prepare.opNumber() <= self.opNumber()) {
                 return to(self).send(in.source(), new PrepareOk(self.view(), self.opNumber()));
             }
@@ -77,8 +78,9 @@ interface NormalOperation {
             var commit = in.message();
             if (!self.isNormal()) return skip("its status is not normal");
             if (commit.view() != self.view()) return skip("is in another view");
-            if (commit.commit() <= self.commit()) return skip("has executed this");
-            if (commit.needs() > self.opNumber()) return skip("lacks some of these operations");
+            if (commit.commit() <= self.commit()) return skip("has executed this operation");
+            if (commit.requiredOpNumber() > self.opNumber())
+                return skip("lacks some of these operations");
             return to(self.committing(commit.commit()));
         }
     }

@@ -20,13 +20,13 @@ public sealed interface ReplicationMessage extends Message {
         int view();
 
         /// Returns the op-number that a replica must have reached to process this message.
-        int needs();
+        int requiredOpNumber();
     }
 
     /// Replicates an operation, and carries the primary's commit number.
     record Prepare(int view, Operation operation, int opNumber, int commit) implements FromPrimary {
         @Override
-        public int needs() {
+        public int requiredOpNumber() {
             return opNumber - 1;
         }
     }
@@ -34,7 +34,7 @@ public sealed interface ReplicationMessage extends Message {
     /// Announces the primary's commit number.
     record Commit(int view, int commit) implements FromPrimary {
         @Override
-        public int needs() {
+        public int requiredOpNumber() {
             return commit;
         }
     }

@@ -22,7 +22,8 @@ interface StateTransfer {
             if (message.view() > self.view()) {
                 return to(self).send(in.source(), new GetState(message.view(), self.commit()));
             }
-            if (message.needs() <= self.opNumber()) return skip("is not missing any operation");
+            if (message.requiredOpNumber() <= self.opNumber())
+                return skip("is not missing any operation");
             return to(self).send(in.source(), new GetState(self.view(), self.opNumber()));
         }
     }

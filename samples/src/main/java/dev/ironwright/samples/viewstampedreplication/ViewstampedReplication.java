@@ -8,7 +8,7 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.Request;
 /// Based on Liskov and Cowling's "Viewstamped Replication Revisited" (2012). A crashed replica
 /// restores its state from the others. Hosts count quorums directly in their inboxes, so the
 /// counts are not part of their state.
-@CompatibleCode(current = "4c7b764427f6094a", earlier = "90d1f80f36b0784c")
+@CompatibleCode(current = "eec54b663fd55a3c", earlier = "90d1f80f36b0784c")
 public final class ViewstampedReplication
         implements Protocol<Bounds>,
                 NormalOperation,
