@@ -4,7 +4,7 @@
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
-# --write       puts the table into docs/benchmarks.md
+# --write       puts the table into docs/benchmarks.md or launcher/benchmarks/README.md
 # --large       instead: throughput and memory of the large IronRSL and IronKV models, SECONDS each
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
@@ -50,7 +50,7 @@ say() { printf '%s\n' "$*" >&2; }
 
 # Puts the table on standard input into the page, between the marks of this name.
 put() {
-  page=$root/docs/benchmarks.md
+  page=$(grep -lFx "<!-- $1 -->" "$root/docs/benchmarks.md" "$here/README.md")
   awk -v report=/dev/stdin -v mark="<!-- $1 -->" -v end="<!-- end $1 -->" '
     $0 == mark {print; while ((getline line < report) > 0) print line; skip = 1}
     $0 == end {skip = 0}
@@ -59,8 +59,8 @@ put() {
 }
 
 machine() {
-  echo "on $(date +%F), $(nproc) cores, load $(cut -d' ' -f1 /proc/loadavg 2>/dev/null || echo '?') afterwards,"
-  echo "$("$JAVA_HOME/bin/java" -version 2>&1 | sed -n 3p | sed 's/^ *//'), commit $(git -C "$root" rev-parse --short HEAD 2>/dev/null || echo none)."
+  echo "on $(nproc) cores, at commit $(git -C "$root" rev-parse --short HEAD 2>/dev/null || echo none)."
+  say "Load afterwards: $(cut -d' ' -f1 /proc/loadavg 2>/dev/null || echo unknown); $("$JAVA_HOME/bin/java" --version | sed -n 1p)"
 }
 
 work=$(mktemp -d)
@@ -199,7 +199,7 @@ fi
 if [ -n "$growth" ]; then
   "$root/ironwright" list >/dev/null
   {
-    "$here/growth.sh" "$growth" "$root/docs/benchmarks-growth.svg"
+    "$here/growth.sh" "$growth" "$here/growth.svg"
     echo
     echo "Two workers, \`--property Consistent\`; medians of 3 runs, excluding JVM start-up. Measured with \`./ironwright bench --growth $growth\`"
     machine
@@ -382,11 +382,11 @@ done <<<"$workloads"
 
 {
   cat "$peers" && echo
-  cat "$details" && echo
   echo "Medians of $repeat alternating runs, including JVM start-up; ${tlc:+TLC and }SPIN's compilation ran once."
   [ "$repeat" = 3 ] && times='' || times=" --repeat $repeat"
   echo "Measured with \`./ironwright bench${only:+ --only \"$only\"}$times${tlc:+ --tlc tla2tools.jar}\`"
   machine
 } >"$work/report"
-cat "$work/report"
+cat "$work/report" && echo && cat "$details"
 [ -z "$write" ] || put table <"$work/report"
+[ -z "$write" ] || put details <"$details"

@@ -232,11 +232,10 @@ public final class Lock implements Protocol<Lock.Bounds> {
                                         "host %d holds it".formatted(i),
                                         sender.state().equals(new Host(true, epoch)))
                                 .by(Grant.class, sender.id()));
+                var packet = new Packet<>(sender.id(), receiver, new Transfer(epoch + 1));
                 links.add(
                         link("it is on its way to host %d".formatted(i + 1), inFlight)
-                                .byDelivery(
-                                        new Packet<>(
-                                                sender.id(), receiver, new Transfer(epoch + 1))));
+                                .byDelivery(packet));
             }
             return links;
         }

@@ -81,8 +81,7 @@ public final class HtmlManual {
                     "lab-counterexample.png",
                     "picture-of-lock.svg",
                     "trace-of-lock.svg",
-                    "states-of-lock.svg",
-                    "benchmarks-growth.svg");
+                    "states-of-lock.svg");
 
     private static final List<Extension> MARKDOWN_EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
