@@ -162,7 +162,7 @@ class CheckTest {
         var run = Run.of("check", "philosophers");
         assertEquals(11, run.exit());
         assertTrue(run.out().contains("Why each action is disabled"), run.out());
-        assertTrue(run.out().contains("Take1 of philosopher0…4: has a fork"), run.out());
+        assertTrue(run.out().contains("Take1 of philosopher0…4: already holds a fork"), run.out());
     }
 
     @ParameterizedTest

@@ -73,6 +73,21 @@ class EarlierWordingTest {
                 List.of(), failures(loaded, "server0: ForgetEntries", "has place for its log"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "raft, server0.leads",
+        "raft-service, server0.leads",
+        "multi-paxos, leader0.leads",
+        "iron-rsl, replica0.isBehindTheLog"
+    })
+    void pathsStillCallTheMethodsOfStates(String model, String path) {
+        var scenario =
+                Scenario.parse(
+                        "path.scenario", "A path\n\nmodel: any\n\ncheck: " + path + " == false\n");
+        var instance = scenario.instantiate(Loader.load(model).model(), Map.of());
+        assertEquals(List.of(), new ScenarioReplayer(instance).replay(scenario).failureMessages());
+    }
+
     static Stream<Library.Entry> rewordedSamples() {
         return Library.builtIn().entries().stream()
                 .filter(entry -> entry.type().getResource(TABLE) != null);

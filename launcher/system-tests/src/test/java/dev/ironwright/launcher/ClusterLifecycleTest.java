@@ -97,7 +97,8 @@ class ClusterLifecycleTest {
     /// Generates servers from the model with one string literal changed, so that they count as
     /// a new version of the code.
     private GeneratedServers upgraded(Service service, String model) throws IOException {
-        var text = service == Service.IRON_RSL ? "nothing is decided" : "is not the leader";
+        var text =
+                service == Service.IRON_RSL ? "the next slot is not decided" : "is not the leader";
         var loaded = Loader.load(model);
         var edited =
                 loaded.sources().files().stream()

@@ -79,6 +79,7 @@ class ReleasedCodeDigestTest {
     @ParameterizedTest
     @CsvSource({
         "abd-register, e3afffc0ae1b6816",
+        "alternating-bit, 834f5a5298eac4b6",
         "lamport-mutex, 705a5c240b3b4f61",
         "leader-lease, f42ece218266475f",
         "leader-vote, 64a2f01a822684f4",
@@ -89,8 +90,11 @@ class ReleasedCodeDigestTest {
         "paxos-proof, 4fa3890ff87ffe6b",
         "paxos-votes, f2ce994f56144e24",
         "raft, 07ccb3960f9447ef",
+        "raft-election, d132f5511fdf175c",
         "register-paxos, dc402c3abd451e7f",
+        "ring-election, 61b4563c6ce6554d",
         "single-copy-register, 660eaea94ec2e199",
+        "two-phase-commit, a60a6e3c889f0f91",
         "viewstamped-replication, 90d1f80f36b0784c"
     })
     void rewordedSampleIsDeclaredCompatibleWithItsEarlierCode(String sample, String earlierDigest)

@@ -18,7 +18,7 @@ import java.util.Set;
 /// timestamp at a majority. A reader writes its result back to a majority before returning;
 /// otherwise a later read could return an older value. Each client performs one operation, and
 /// values are identified by their timestamps.
-@CompatibleCode(current = "1e4c88b925ce8bd3", earlier = "e3afffc0ae1b6816")
+@CompatibleCode(current = "79f7a3c13a23bd93", earlier = "e3afffc0ae1b6816")
 public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
 
     private static final String UNWRITTEN = "unwritten";
@@ -145,18 +145,19 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         public RealTime after(HostStep step) {
             int client = step.host().index();
             if (step.action() instanceof Start) {
-                return new RealTime(newest, replace(lower, client, newest), seen.started(client));
+                return new RealTime(
+                        newest, replace(lower, client, newest), seen.recordInvocation(client));
             }
             return step.sent().stream()
                     .map(Packet::message)
                     .filter(Returned.class::isInstance)
-                    .map(sent -> returned(client, ((Returned) sent).stamp()))
+                    .map(sent -> recordReturn(client, ((Returned) sent).stamp()))
                     .findFirst()
                     .orElse(this);
         }
 
-        private RealTime returned(int client, Timestamp stamp) {
-            return new RealTime(stamp.max(newest), lower, seen.returned(client, stamp));
+        private RealTime recordReturn(int client, Timestamp stamp) {
+            return new RealTime(stamp.max(newest), lower, seen.recordReturn(client, stamp));
         }
     }
 
@@ -165,7 +166,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     /// @param writers the number of writers, which have the lowest client indexes
     public record Seen(int writers, History history) {
 
-        Seen started(int client) {
+        Seen recordInvocation(int client) {
             if (history.clients().isEmpty()) return this;
             return new Seen(
                     writers,
@@ -176,7 +177,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
                                     : new Register.Read()));
         }
 
-        Seen returned(int client, Timestamp stamp) {
+        Seen recordReturn(int client, Timestamp stamp) {
             if (history.clients().isEmpty()) return this;
             Object result = client < writers ? Sequential.Done.DONE : stamp.value();
             return new Seen(writers, history.returned(client, result));
@@ -189,7 +190,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         var replica = new Replica(Timestamp.START, Set.of(), Set.of());
         return new Setup()
                 .hosts(Replica.class, bounds.replicas(), _ -> Outcome.to(replica))
-                .hosts(Client.class, clients, at -> Outcome.to(idle(at.index(), bounds)))
+                .hosts(Client.class, clients, at -> Outcome.to(idleClient(at.index(), bounds)))
                 .ghost(initialGhost(clients, bounds))
                 .over(Network.UNORDERED_DUPLICATING);
     }
@@ -205,9 +206,9 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         return "value" + writer;
     }
 
-    private static Client idle(int client, Bounds bounds) {
-        var reader = bounds.writeBack() ? Kind.READER : Kind.HASTY_READER;
-        var kind = client < bounds.writers() ? Kind.WRITER : reader;
+    private static Client idleClient(int client, Bounds bounds) {
+        var readerKind = bounds.writeBack() ? Kind.READER : Kind.HASTY_READER;
+        var kind = client < bounds.writers() ? Kind.WRITER : readerKind;
         return new Client(kind, Phase.IDLE, Timestamp.START);
     }
 
@@ -225,7 +226,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record AnswerQuery() implements Receive<Replica, Query> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Query> in, Local at) {
-            if (self.queried.contains(in.source())) return skip("has answered this client");
+            if (self.queried.contains(in.source())) return skip("already answered the client");
             return to(self.with(Replica::queried, plus(self.queried, in.source())))
                     .send(in.source(), new Answer(self.stamp));
         }
@@ -237,8 +238,9 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         @Override
         public Outcome<Client> step(Client self, Inbox<Answer> in, Local at) {
             if (self.phase != Phase.QUERY) return skip("is not in the query phase");
-            if (!in.sources(_ -> true).containsAll(quorum)) return skip("awaits a quorum member");
-            var newest = newest(in);
+            if (!in.sources(_ -> true).containsAll(quorum))
+                return skip("a quorum member has not replied");
+            var newest = maxStampInQuorum(in);
             if (self.kind == Kind.HASTY_READER) {
                 return to(new Client(self.kind, Phase.DONE, newest))
                         .send(at.self(), new Returned(newest));
@@ -249,7 +251,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
                     .broadcast(at.hosts(Replica.class), new Put(self.kind, stamp));
         }
 
-        private Timestamp newest(Inbox<Answer> in) {
+        private Timestamp maxStampInQuorum(Inbox<Answer> in) {
             return in.stream()
                     .filter(answer -> quorum.contains(answer.source()))
                     .map(answer -> answer.message().stamp())
@@ -261,11 +263,12 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record Store(Purpose purpose) implements Receive<Replica, Put> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Put> in, Local at) {
-            var by = in.message().by();
-            if (purpose == Purpose.WRITE && by != Kind.WRITER) return skip("is not a write");
-            if (self.stored.contains(in.source())) return skip("has stored this client's value");
-            var newer = self.stamp.max(in.message().stamp());
-            return to(new Replica(newer, self.queried, plus(self.stored, in.source())))
+            var clientKind = in.message().by();
+            if (purpose == Purpose.WRITE && clientKind != Kind.WRITER)
+                return skip("not from a writer");
+            if (self.stored.contains(in.source())) return skip("already stored this value");
+            var maxStamp = self.stamp.max(in.message().stamp());
+            return to(new Replica(maxStamp, self.queried, plus(self.stored, in.source())))
                     .send(in.source(), new Stored());
         }
     }
@@ -286,8 +289,8 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record Atomic(Packet<Returned> returned, RealTime time) implements Invariant {
         @Override
         public boolean holds() {
-            var lower = time.lower().get(returned.source().index());
-            return returned.message().stamp().compareTo(lower) >= 0;
+            var newestAtStart = time.lower().get(returned.source().index());
+            return returned.message().stamp().compareTo(newestAtStart) >= 0;
         }
     }
 
@@ -310,12 +313,12 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         @Override
         public boolean holds() {
             return one.id().equals(other.id())
-                    || !writes(one.state())
-                    || !writes(other.state())
+                    || !hasChosenWriteStamp(one.state())
+                    || !hasChosenWriteStamp(other.state())
                     || !one.state().stamp().equals(other.state().stamp());
         }
 
-        private static boolean writes(Client client) {
+        private static boolean hasChosenWriteStamp(Client client) {
             return client.kind() == Kind.WRITER && client.phase().compareTo(Phase.PUT) >= 0;
         }
     }
@@ -324,8 +327,9 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record ReadsWhatWasWritten(At<Client> reader, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
-            var read = reader.state().kind() != Kind.WRITER && reader.state().phase() == Phase.DONE;
-            return bounds.readers() == 0 || read && reader.state().stamp().number() > 0;
+            var hasFinishedRead =
+                    reader.state().kind() != Kind.WRITER && reader.state().phase() == Phase.DONE;
+            return bounds.readers() == 0 || hasFinishedRead && reader.state().stamp().number() > 0;
         }
     }
 

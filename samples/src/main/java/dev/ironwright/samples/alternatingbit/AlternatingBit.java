@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /// Each value carries a bit, which the receiver acknowledges. The sender retransmits a value
 /// until its bit is acknowledged, and then flips the bit for the next value. Retransmissions
 /// are unlimited, so constraints bound the channel lengths.
+@CompatibleCode(current = "d798b3d5c653fbde", earlier = "834f5a5298eac4b6")
 public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
 
     /// The number of distinct values and the maximum channel length.
@@ -57,26 +58,26 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
     /// Both ends start with the same bit, whichever it is.
     @Override
     public Setup setup(Bounds bounds) {
-        var lossy =
+        var setup =
                 new Setup()
-                        .hosts(Sender.class, 1, _ -> Outcome.oneOf(senders(bounds)))
-                        .hosts(Receiver.class, 1, _ -> Outcome.oneOf(receivers(bounds)))
+                        .hosts(Sender.class, 1, _ -> Outcome.oneOf(initialSenders(bounds)))
+                        .hosts(Receiver.class, 1, _ -> Outcome.oneOf(initialReceivers(bounds)))
                         .where(Sender.class, Receiver.class, (s, r) -> s.bit == r.bit)
                         .over(Network.ORDERED_LOSSY);
         return bounds.fair
-                ? lossy.weaklyFair(SendAgain.class, Acknowledge.class)
+                ? setup.weaklyFair(SendAgain.class, Acknowledge.class)
                         .stronglyFair(TakeValue.class, HearAcknowledgement.class)
-                : lossy;
+                : setup;
     }
 
-    private static List<Outcome.Move<Sender>> senders(Bounds bounds) {
+    private static List<Outcome.Move<Sender>> initialSenders(Bounds bounds) {
         return Stream.of(Bit.values())
                 .flatMap(bit -> bounds.data().stream().map(value -> new Sender(bit, bit, value)))
                 .map(Outcome::to)
                 .toList();
     }
 
-    private static List<Outcome.Move<Receiver>> receivers(Bounds bounds) {
+    private static List<Outcome.Move<Receiver>> initialReceivers(Bounds bounds) {
         return Stream.of(Bit.values())
                 .flatMap(bit -> bounds.data().stream().map(value -> new Receiver(bit, value)))
                 .map(Outcome::to)
@@ -87,7 +88,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
     public record SendNext(@In("data") int value) implements HostAction<Sender> {
         @Override
         public Outcome<Sender> step(Sender self, Local at) {
-            if (self.acknowledged != self.bit) return skip("the last value may not have arrived");
+            if (self.acknowledged != self.bit) return skip("the last value is unacknowledged");
             var bit = self.bit.other();
             return to(new Sender(bit, self.acknowledged, value))
                     .send(at.host(Receiver.class), new Frame(bit, value));
@@ -98,7 +99,7 @@ public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
     public record SendAgain() implements HostAction<Sender> {
         @Override
         public Outcome<Sender> step(Sender self, Local at) {
-            if (self.acknowledged == self.bit) return skip("the last value has arrived");
+            if (self.acknowledged == self.bit) return skip("the last value is acknowledged");
             return to(self).send(at.host(Receiver.class), new Frame(self.bit, self.sent));
         }
     }

@@ -24,12 +24,12 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
             @Default("0") @Range(min = 0, max = 9) int crashes) {
 
         /// The 0-based positions in the chain.
-        public List<Integer> places() {
+        public List<Integer> serverIndexes() {
             return range(0, servers - 1);
         }
 
         /// The writes by number, from 1.
-        public List<Integer> requests() {
+        public List<Integer> writeIds() {
             return range(1, writes);
         }
     }
@@ -47,26 +47,26 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
     public record Chain(List<Server> servers, Set<Integer> acknowledged)
             implements Copyable<Chain> {
 
-        Server at(int place) {
-            return servers.get(place);
+        Server serverAt(int index) {
+            return servers.get(index);
         }
 
-        Chain withServer(int place, Server server) {
-            return with(Chain::servers, replace(servers, place, server));
+        Chain withServer(int index, Server server) {
+            return with(Chain::servers, replace(servers, index, server));
         }
 
         /// The next server down the chain that is alive.
-        Optional<Integer> successor(int place) {
-            return IntStream.range(place + 1, servers.size())
+        Optional<Integer> successor(int index) {
+            return IntStream.range(index + 1, servers.size())
                     .boxed()
-                    .filter(next -> at(next).alive())
+                    .filter(next -> serverAt(next).alive())
                     .findFirst();
         }
 
         /// The next server up the chain that is alive.
-        int predecessor(int place) {
-            return IntStream.range(0, place)
-                    .filter(before -> at(before).alive())
+        int predecessor(int index) {
+            return IntStream.range(0, index)
+                    .filter(before -> serverAt(before).alive())
                     .max()
                     .orElseThrow();
         }
@@ -76,38 +76,46 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         }
 
         /// A server appends a write to its log and forwards it.
-        Chain appendAndForward(int place, int write) {
-            var logged =
-                    withServer(place, at(place).with(Server::log, append(at(place).log, write)));
-            return successor(place).map(next -> logged.sending(next, write)).orElse(logged);
+        Chain appendAndForward(int index, int write) {
+            var afterAppend =
+                    withServer(
+                            index,
+                            serverAt(index).with(Server::log, append(serverAt(index).log, write)));
+            return successor(index)
+                    .map(next -> afterAppend.enqueueWrite(next, write))
+                    .orElse(afterAppend);
         }
 
-        private Chain sending(int place, int write) {
+        private Chain enqueueWrite(int index, int write) {
             return withServer(
-                    place, at(place).with(Server::incoming, append(at(place).incoming, write)));
+                    index,
+                    serverAt(index)
+                            .with(Server::incoming, append(serverAt(index).incoming, write)));
         }
     }
 
     @Override
     public Setup setup(Bounds bounds) {
-        var empty = new Server(true, List.of(), List.of());
-        return new Setup().shared(new Chain(Collections.nCopies(bounds.servers, empty), Set.of()));
+        var initialServer = new Server(true, List.of(), List.of());
+        return new Setup()
+                .shared(new Chain(Collections.nCopies(bounds.servers, initialServer), Set.of()));
     }
 
     /// A client sends a write to the head.
-    public record Submit(@In("requests") int write) implements SharedAction<Chain> {
+    public record Submit(@In("writeIds") int write) implements SharedAction<Chain> {
         @Override
         public Outcome<Chain> step(Chain chain) {
-            if (chain.at(0).log().contains(write)) return skip("was submitted already");
+            if (chain.serverAt(0).log().contains(write))
+                return skip("the write is already submitted");
             return to(chain.appendAndForward(0, write));
         }
     }
 
     /// A server receives a write from its predecessor.
-    public record Receive(@In("places") int place) implements SharedAction<Chain> {
+    public record Receive(@In("serverIndexes") int place) implements SharedAction<Chain> {
         @Override
         public Outcome<Chain> step(Chain chain) {
-            var self = chain.at(place);
+            var self = chain.serverAt(place);
             if (!self.alive()) return skip("has crashed");
             if (self.incoming().isEmpty()) return skip("has no incoming write");
             return to(
@@ -117,57 +125,67 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
     }
 
     /// The tail acknowledges a write in its log to the client.
-    public record Acknowledge(@In("requests") int write) implements SharedAction<Chain> {
+    public record Acknowledge(@In("writeIds") int write) implements SharedAction<Chain> {
         @Override
         public Outcome<Chain> step(Chain chain) {
-            if (chain.acknowledged.contains(write)) return skip("was acknowledged already");
+            if (chain.acknowledged.contains(write)) return skip("the write is already acked");
             if (!chain.tailServer().log().contains(write)) return skip("the tail lacks this write");
             return to(chain.with(Chain::acknowledged, plus(chain.acknowledged, write)));
         }
     }
 
     /// A server crashes, and its neighbours are joined.
-    public record Crash(@In("places") int place, Bounds bounds) implements SharedAction<Chain> {
+    public record Crash(@In("serverIndexes") int place, Bounds bounds)
+            implements SharedAction<Chain> {
         @Override
         public Outcome<Chain> step(Chain chain) {
             if (place == 0) return skip("the head does not crash");
-            if (!chain.at(place).alive()) return skip("has crashed already");
-            long crashed = chain.servers.stream().filter(server -> !server.alive()).count();
-            if (crashed >= bounds.crashes) return skip("no more crashes are allowed");
-            var rest = chain.withServer(place, Server.CRASHED);
-            return to(rest.successor(place).map(next -> resendWrites(rest, next)).orElse(rest));
+            if (!chain.serverAt(place).alive()) return skip("has crashed already");
+            long crashCount = chain.servers.stream().filter(server -> !server.alive()).count();
+            if (crashCount >= bounds.crashes) return skip("no more crashes are allowed");
+            var afterCrash = chain.withServer(place, Server.CRASHED);
+            return to(
+                    afterCrash
+                            .successor(place)
+                            .map(next -> resendWrites(afterCrash, next))
+                            .orElse(afterCrash));
         }
 
-        /// Returns the chain after resending missed updates to the server at index `place`.
-        private static Chain resendWrites(Chain chain, int place) {
-            var log = chain.at(place).log();
-            var longer = chain.at(chain.predecessor(place)).log();
-            var missedWrites = List.copyOf(longer.subList(log.size(), longer.size()));
-            return chain.withServer(place, new Server(true, log, missedWrites));
+        /// Returns the chain after resending missed updates to the server at index `index`.
+        private static Chain resendWrites(Chain chain, int index) {
+            var log = chain.serverAt(index).log();
+            var predecessorLog = chain.serverAt(chain.predecessor(index)).log();
+            var missedWrites =
+                    List.copyOf(predecessorLog.subList(log.size(), predecessorLog.size()));
+            return chain.withServer(index, new Server(true, log, missedWrites));
         }
     }
 
     /// Each live server's log is a prefix of the logs upstream.
     public record LogsArePrefixes(
-            Chain chain, @In("places") int upstream, @In("places") int downstream)
+            Chain chain, @In("serverIndexes") int upstream, @In("serverIndexes") int downstream)
             implements Invariant {
         @Override
         public boolean holds() {
-            var longer = chain.at(upstream);
-            var shorter = chain.at(downstream);
+            var upstreamServer = chain.serverAt(upstream);
+            var downstreamServer = chain.serverAt(downstream);
             return upstream >= downstream
-                    || !longer.alive()
-                    || !shorter.alive()
-                    || (shorter.log().size() <= longer.log().size()
-                            && longer.log().subList(0, shorter.log().size()).equals(shorter.log()));
+                    || !upstreamServer.alive()
+                    || !downstreamServer.alive()
+                    || (downstreamServer.log().size() <= upstreamServer.log().size()
+                            && upstreamServer
+                                    .log()
+                                    .subList(0, downstreamServer.log().size())
+                                    .equals(downstreamServer.log()));
         }
     }
 
     /// Every acknowledged write is in the log of every live server.
-    public record AcknowledgedIsSafe(Chain chain, @In("places") int place) implements Invariant {
+    public record AcknowledgedIsSafe(Chain chain, @In("serverIndexes") int place)
+            implements Invariant {
         @Override
         public boolean holds() {
-            var server = chain.at(place);
+            var server = chain.serverAt(place);
             return !server.alive() || server.log().containsAll(chain.acknowledged);
         }
     }

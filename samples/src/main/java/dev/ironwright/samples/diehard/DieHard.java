@@ -58,8 +58,8 @@ public final class DieHard implements Protocol<DieHard.Bounds> {
     public record SmallToBig(Bounds bounds) implements SharedAction<Jugs> {
         @Override
         public Outcome<Jugs> step(Jugs jugs) {
-            int poured = Math.min(jugs.small, bounds.big - jugs.big);
-            return to(new Jugs(jugs.small - poured, jugs.big + poured));
+            int gallonsPoured = Math.min(jugs.small, bounds.big - jugs.big);
+            return to(new Jugs(jugs.small - gallonsPoured, jugs.big + gallonsPoured));
         }
     }
 
@@ -67,8 +67,8 @@ public final class DieHard implements Protocol<DieHard.Bounds> {
     public record BigToSmall(Bounds bounds) implements SharedAction<Jugs> {
         @Override
         public Outcome<Jugs> step(Jugs jugs) {
-            int poured = Math.min(jugs.big, bounds.small - jugs.small);
-            return to(new Jugs(jugs.small + poured, jugs.big - poured));
+            int gallonsPoured = Math.min(jugs.big, bounds.small - jugs.small);
+            return to(new Jugs(jugs.small + gallonsPoured, jugs.big - gallonsPoured));
         }
     }
 

@@ -93,7 +93,7 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         public Outcome<Node> step(Node self, Membership view, Local at) {
             if (view.excludes(at.self())) return skip("has failed");
             if (self.mode != Mode.VALID) return skip("has no valid copy");
-            if (self.stamp.version == bounds.lastVersion) return skip("this is the last version");
+            if (self.stamp.version == bounds.lastVersion) return skip("is at the version limit");
             return invalidate(Mode.WRITE, new Stamp(self.stamp.version + 1, at.index()), view, at);
         }
     }
@@ -104,7 +104,7 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         public Outcome<Node> step(Node self, Packet<Inv> in, Local at) {
             var inv = in.message();
             if (view.excludes(at.self())) return skip("has failed");
-            if (inv.epoch != view.epoch) return skip("is from an earlier epoch");
+            if (inv.epoch != view.epoch) return skip("the message's epoch is stale");
             var next =
                     inv.stamp.isAfter(self.stamp)
                             ? new Node(
@@ -120,8 +120,9 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         public Outcome<Node> step(Node self, Packet<Ack> in, Local at) {
             var ack = in.message();
             if (view.excludes(at.self())) return skip("has failed");
-            if (ack.epoch != view.epoch) return skip("is from an earlier epoch");
-            if (!self.coordinates() || !ack.stamp.equals(self.stamp)) return skip("is outdated");
+            if (ack.epoch != view.epoch) return skip("the message's epoch is stale");
+            if (!self.coordinates() || !ack.stamp.equals(self.stamp))
+                return skip("the ack is stale");
             return to(self.with(Node::acks, plus(self.acks, in.source())));
         }
     }
@@ -131,7 +132,7 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         @Override
         public Outcome<Node> step(Node self, Membership view, Local at) {
             if (view.excludes(at.self())) return skip("has failed");
-            if (!self.coordinates()) return skip("coordinates no write");
+            if (!self.coordinates()) return skip("is not coordinating a write");
             if (self.writeEpoch != view.epoch) return skip("must replay its write");
             var followers = minus(view.alive, at.self());
             if (!self.acks.containsAll(followers)) return skip("lacks an acknowledgement");

@@ -20,16 +20,16 @@ public record AckState(int numPacketsAcked, List<SingleMessage> unAcked)
         return numPacketsAcked + unAcked.size();
     }
 
-    AckState sending(SingleMessage message) {
+    AckState appendUnAcked(SingleMessage message) {
         return with(AckState::unAcked, append(unAcked, message));
     }
 
     /// Everything up to `seqno` has arrived.
-    AckState acknowledged(int seqno) {
+    AckState receiveAck(int seqno) {
         if (seqno <= numPacketsAcked) {
             return this;
         }
-        var rest = unAcked.stream().dropWhile(message -> message.seqno() <= seqno).toList();
-        return new AckState(seqno, rest);
+        var stillUnAcked = unAcked.stream().dropWhile(message -> message.seqno() <= seqno).toList();
+        return new AckState(seqno, stillUnAcked);
     }
 }

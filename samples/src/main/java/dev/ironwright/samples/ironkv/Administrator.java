@@ -11,10 +11,11 @@ import dev.ironwright.protocols.Outcome;
 public record Administrator(int shards, int forgeries, SingleDelivery sd)
         implements Copyable<Administrator> {
 
-    static final Administrator FIRST = new Administrator(0, 0, SingleDelivery.EMPTY);
+    static final Administrator INITIAL = new Administrator(0, 0, SingleDelivery.EMPTY);
 
-    Outcome.Move<Administrator> sending(KvMessage m, HostId host) {
-        var sending = sd.send(host, m, Integer.MAX_VALUE).orElseThrow();
-        return Outcome.to(with(Administrator::sd, sending.sender())).send(host, sending.message());
+    Outcome.Move<Administrator> sendReliably(KvMessage m, HostId host) {
+        var sendResult = sd.send(host, m, Integer.MAX_VALUE).orElseThrow();
+        return Outcome.to(with(Administrator::sd, sendResult.sender()))
+                .send(host, sendResult.message());
     }
 }

@@ -93,8 +93,8 @@ public record Bounds(
         return hasCallers() && outage;
     }
 
-    boolean movesDuringOutage() {
-        return hasOutage() && moves() && gets + sets > 0;
+    boolean canMoveDuringOutage() {
+        return hasOutage() && canMoveRange() && gets + sets > 0;
     }
 
     /// Whether clients send any requests.
@@ -103,35 +103,39 @@ public record Bounds(
     }
 
     /// Whether a range can go from one host to another.
-    boolean moves() {
+    boolean canMoveRange() {
         return hosts > 1 && shards > 0;
     }
 
-    boolean sharesKeys() {
-        return moves() && keys.size() > 1;
+    boolean canSplitKeys() {
+        return canMoveRange() && keys.size() > 1;
     }
 
-    boolean movesTwice() {
+    boolean canMoveRangeTwice() {
         return hosts > 1 && shards > 1;
     }
 
-    boolean movesValues() {
-        return moves() && clients > 0 && sets > 0 && !values.isEmpty() && maxHashtableSize > 1;
+    boolean canMoveValues() {
+        return canMoveRange()
+                && clients > 0
+                && sets > 0
+                && !values.isEmpty()
+                && maxHashtableSize > 1;
     }
 
     boolean redirectsClients() {
         return hosts > 1 && hasRequests() && redirects > 0;
     }
 
-    boolean movesDuringRequests() {
-        return moves() && hasRequests();
+    boolean canMoveDuringRequests() {
+        return canMoveRange() && hasRequests();
     }
 
-    boolean drops() {
+    boolean canDropRequests() {
         return hasRequests() && ignores;
     }
 
-    boolean forges() {
+    boolean canForgeDelegates() {
         return forgeries > 0;
     }
 
@@ -146,7 +150,7 @@ public record Bounds(
     }
 
     /// Returns whether the network retains every packet ever sent.
-    boolean keepsPackets() {
+    boolean hasDuplicatingNetwork() {
         return !lossy;
     }
 
@@ -175,12 +179,12 @@ public record Bounds(
     }
 
     /// The highest number that a client can give to a request.
-    public int lastRequest() {
+    public int maxRequestSeqno() {
         return gets + sets + redirects;
     }
 
     /// Returns the values that a client can write; empty deletes the key.
-    public List<Optional<Integer>> settings() {
+    public List<Optional<Integer>> writableValues() {
         return prepend(Optional.empty(), map(values, Optional::of));
     }
 

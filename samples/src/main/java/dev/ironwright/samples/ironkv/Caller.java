@@ -17,21 +17,22 @@ import java.util.Optional;
 public record Caller(Router router, int gets, int sets, Optional<HostId> unreachable)
         implements Copyable<Caller> {
 
-    static Caller initially(HostId self, List<HostId> hosts) {
+    static Caller initial(HostId self, List<HostId> hosts) {
         return new Caller(Router.of(self, hosts), 0, 0, Optional.empty());
     }
 
-    boolean reaches(HostId host) {
+    boolean canReach(HostId host) {
         return !unreachable.equals(Optional.of(host));
     }
 
     /// Applies a transition of the router.
-    Outcome<Caller> routing(Router next, List<Packet<Frame>> packets) {
+    Outcome<Caller> applyRouterStep(Router next, List<Packet<Frame>> packets) {
         return Outcome.to(with(Caller::router, next))
                 .sendAll(
                         packets.stream()
                                 .filter(it ->
-                                        reaches(it.destination()) && !(it.message() instanceof Ack))
+                                        canReach(it.destination())
+                                                && !(it.message() instanceof Ack))
                                 .map(it -> new Outcome.Send(it.destination(), it.message()))
                                 .toList());
     }

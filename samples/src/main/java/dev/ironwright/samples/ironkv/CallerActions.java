@@ -37,7 +37,7 @@ interface CallerActions {
                             : List.of("GET", "" + key);
             var request = new Transaction(KeyValueTransaction.encode(List.of(command)));
             var out = new ArrayList<Packet<Frame>>();
-            return next.routing(self.router().start(key, writes, request, out), out);
+            return next.applyRouterStep(self.router().start(key, writes, request, out), out);
         }
     }
 
@@ -48,7 +48,7 @@ interface CallerActions {
         public Outcome<Caller> step(Caller self, Local at) {
             if (self.router().pending().isEmpty()) return skip("has no pending request");
             var out = new ArrayList<Packet<Frame>>();
-            return self.routing(self.router().retry(out), out);
+            return self.applyRouterStep(self.router().retry(out), out);
         }
     }
 
@@ -58,14 +58,17 @@ interface CallerActions {
     record Route(boolean completes) implements Receive<Caller, Frame> {
         @Override
         public Outcome<Caller> step(Caller self, Packet<Frame> in, Local at) {
-            if (!self.reaches(in.source()) || in.message() instanceof Ack)
-                return skip("is an ack, or its sender is unreachable");
+            if (!self.canReach(in.source()) || in.message() instanceof Ack)
+                return skip("the packet is an ack, or its sender is unreachable");
             var out = new ArrayList<Packet<Frame>>();
             var next = self.router().receive(in.source(), in.message(), out);
             if (completes != (self.router().pending().isPresent() && next.pending().isEmpty())) {
-                return skip(completes ? "completes no request" : "completes the request");
+                return skip(
+                        completes
+                                ? "the packet completes no request"
+                                : "the packet would complete the request");
             }
-            return self.routing(next, out);
+            return self.applyRouterStep(next, out);
         }
     }
 
@@ -75,11 +78,11 @@ interface CallerActions {
         @Override
         public Outcome<Caller> step(Caller self, Local at) {
             if (!bounds.outage() || self.unreachable().isPresent())
-                return skip("the bounds exclude this outage");
+                return skip("has reached its limit on outages");
             var router = self.router();
             if (router.target().equals(Optional.of(host))
                     && router.pending().orElseThrow().writes()) {
-                return skip("the host has the pending write");
+                return skip("has a write pending at that host");
             }
             return to(
                     self.with(Caller::unreachable, Optional.of(host))

@@ -25,24 +25,24 @@ interface CallerClaims {
         public boolean holds() {
             var router = caller.state().router();
             if (router.pending().filter(it -> host.state().owns(host.id(), it.key())).isEmpty()
-                    || !caller.state().reaches(host.id())
-                    || router.target().filter(caller.state()::reaches).isPresent()) {
+                    || !caller.state().canReach(host.id())
+                    || router.target().filter(caller.state()::canReach).isPresent()) {
                 return true;
             }
-            var retry = new ArrayList<Packet<Frame>>();
-            var _ = router.retry(retry);
-            return retry.stream().anyMatch(packet -> packet.destination().equals(host.id()));
+            var retryPackets = new ArrayList<Packet<Frame>>();
+            var _ = router.retry(retryPackets);
+            return retryPackets.stream().anyMatch(packet -> packet.destination().equals(host.id()));
         }
     }
 
     /// A caller completes a request without any reply from the first host, which is unreachable.
-    @When("movesDuringOutage")
+    @When("canMoveDuringOutage")
     record ServedWithoutFirstHost(At<Caller> caller, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
             var state = caller.state();
             var first = bounds.servers().getFirst();
-            return !state.reaches(first)
+            return !state.canReach(first)
                     && state.router().sd().tombstone(first) == 0
                     && state.gets() + state.sets() > 0
                     && state.router().pending().isEmpty();

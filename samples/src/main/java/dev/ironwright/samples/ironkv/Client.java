@@ -19,26 +19,28 @@ public record Client(
         int gets, int sets, int redirects, Optional<KvMessage> waiting, SingleDelivery sd)
         implements Copyable<Client> {
 
-    static final Client FIRST = new Client(0, 0, 0, Optional.empty(), SingleDelivery.EMPTY);
+    static final Client INITIAL = new Client(0, 0, 0, Optional.empty(), SingleDelivery.EMPTY);
 
     Outcome.Move<Client> sendRequest(KvMessage request, HostId host) {
-        return sending(with(Client::waiting, Optional.of(request)), request, host);
+        return sendReliably(with(Client::waiting, Optional.of(request)), request, host);
     }
 
     /// Completes the pending request.
     Client receiveReply(HostId source) {
-        return with(Client::waiting, Optional.empty()).with(Client::sd, sd.receiving(source));
+        return with(Client::waiting, Optional.empty()).with(Client::sd, sd.recordReceipt(source));
     }
 
     /// Resends the pending request to the host that the redirect names.
     Outcome.Move<Client> followRedirect(Packet<Frame> in, Redirect redirect) {
         var next =
-                with(Client::redirects, redirects + 1).with(Client::sd, sd.receiving(in.source()));
-        return sending(next, waiting.orElseThrow(), redirect.host());
+                with(Client::redirects, redirects + 1)
+                        .with(Client::sd, sd.recordReceipt(in.source()));
+        return sendReliably(next, waiting.orElseThrow(), redirect.host());
     }
 
-    private static Outcome.Move<Client> sending(Client from, KvMessage m, HostId host) {
-        var sending = from.sd.send(host, m, Integer.MAX_VALUE).orElseThrow();
-        return Outcome.to(from.with(Client::sd, sending.sender())).send(host, sending.message());
+    private static Outcome.Move<Client> sendReliably(Client from, KvMessage m, HostId host) {
+        var sendResult = from.sd.send(host, m, Integer.MAX_VALUE).orElseThrow();
+        return Outcome.to(from.with(Client::sd, sendResult.sender()))
+                .send(host, sendResult.message());
     }
 }

@@ -30,7 +30,8 @@ interface ClientActions {
     }
 
     /// A client sends a write request to any host.
-    record RequestSet(int key, @In("settings") Optional<Integer> value, HostId host, Bounds bounds)
+    record RequestSet(
+            int key, @In("writableValues") Optional<Integer> value, HostId host, Bounds bounds)
             implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
@@ -45,8 +46,10 @@ interface ClientActions {
     record ReceiveAnswer(Bounds bounds) implements Receive<Client, Frame> {
         @Override
         public Outcome<Client> step(Client self, Packet<Frame> in, Local at) {
-            if (!(in.message() instanceof SingleMessage message)) return skip("is only an ack");
-            if (!self.sd().isNext(in.source(), message)) return skip("is out of sequence");
+            if (!(in.message() instanceof SingleMessage message))
+                return skip("clients ignore acks");
+            if (!self.sd().isNext(in.source(), message))
+                return skip("the message is out of sequence");
             if (self.waiting().isEmpty()) return skip("is not waiting for a reply");
             var ack = new Ack(message.seqno());
             return switch (message.m()) {
@@ -63,7 +66,7 @@ interface ClientActions {
                         KvMessage.Transaction _,
                         KvMessage.TransactionReply _,
                         KvMessage.Busy _ ->
-                        skip("is not a reply or a redirect");
+                        skip("the message is not a reply or a redirect");
             };
         }
     }
@@ -73,9 +76,10 @@ interface ClientActions {
             implements HostAction<Administrator> {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {
-            if (self.shards() == bounds.shards()) return skip("has no shard move left");
+            if (self.shards() == bounds.shards())
+                return skip("has reached its limit on range moves");
             return self.with(Administrator::shards, self.shards() + 1)
-                    .sending(new Shard(range, recipient), host);
+                    .sendReliably(new Shard(range, recipient), host);
         }
     }
 
@@ -86,7 +90,7 @@ interface ClientActions {
             if (self.forgeries() == bounds.forgeries())
                 return skip("has reached its limit on forgeries");
             return self.with(Administrator::forgeries, self.forgeries() + 1)
-                    .sending(new Delegate(range, Hashtable.EMPTY), host);
+                    .sendReliably(new Delegate(range, Hashtable.EMPTY), host);
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.Comparator;
 interface DelegationInvariants {
 
     /// Each key belongs to exactly one host or one `Delegate` message in flight.
-    @When("keepsPackets")
+    @When("hasDuplicatingNetwork")
     record EachKeyClaimedInExactlyOnePlace(int key, Hosts<Host> hosts, Packets<SingleMessage> sent)
             implements Invariant {
         @Override

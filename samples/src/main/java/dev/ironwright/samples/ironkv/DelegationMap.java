@@ -23,7 +23,7 @@ public record DelegationMap(List<Low> lows) {
     }
 
     /// All keys belong to this host.
-    public static DelegationMap allTo(HostId host) {
+    public static DelegationMap allOwnedBy(HostId host) {
         return new DelegationMap(List.of(new Low(new KeyZero(), host)));
     }
 
@@ -41,7 +41,7 @@ public record DelegationMap(List<Low> lows) {
     }
 
     /// Whether every key of the range, used or not, belongs to this host.
-    public boolean delegatesAll(KeyRange range, HostId host) {
+    public boolean isRangeOwnedBy(KeyRange range, HostId host) {
         return owner(range.klo()).equals(host)
                 && lows.stream()
                         .filter(low -> range.klo().compareTo(low.klo()) < 0)
@@ -50,22 +50,22 @@ public record DelegationMap(List<Low> lows) {
     }
 
     /// The map in which the keys of the range belong to this host.
-    public DelegationMap delegating(KeyRange range, HostId host) {
+    public DelegationMap withOwner(KeyRange range, HostId host) {
         if (range.isEmpty()) {
             return this;
         }
-        var changed = new ArrayList<Low>();
-        lows.stream().filter(low -> low.klo().compareTo(range.klo()) < 0).forEach(changed::add);
-        changed.add(new Low(range.klo(), host));
+        var newLows = new ArrayList<Low>();
+        lows.stream().filter(low -> low.klo().compareTo(range.klo()) < 0).forEach(newLows::add);
+        newLows.add(new Low(range.klo(), host));
         if (!(range.khi() instanceof KeyInf)) {
-            changed.add(new Low(range.khi(), owner(range.khi())));
+            newLows.add(new Low(range.khi(), owner(range.khi())));
         }
-        lows.stream().filter(low -> low.klo().compareTo(range.khi()) > 0).forEach(changed::add);
-        return new DelegationMap(defragmented(changed));
+        lows.stream().filter(low -> low.klo().compareTo(range.khi()) > 0).forEach(newLows::add);
+        return new DelegationMap(mergeAdjacent(newLows));
     }
 
     /// Merges adjacent ranges that have the same owner.
-    private static List<Low> defragmented(List<Low> lows) {
+    private static List<Low> mergeAdjacent(List<Low> lows) {
         var merged = new ArrayList<Low>();
         for (var low : lows) {
             if (merged.isEmpty() || !merged.getLast().host().equals(low.host())) {

@@ -27,7 +27,7 @@ public record Deliveries(
         History history)
         implements Ghost<Deliveries>, Copyable<Deliveries> {
 
-    static Deliveries none(Bounds bounds) {
+    static Deliveries initial(Bounds bounds) {
         return new Deliveries(
                 bounds.remembersDeliveries(),
                 Set.of(),
@@ -40,7 +40,7 @@ public record Deliveries(
     public Deliveries after(HostStep step) {
         if (step.host().role().equals("caller"))
             return with(Deliveries::history, recordCallerStep(step));
-        return step.host().role().equals("client") ? recordClientStep(step) : delivered(step);
+        return step.host().role().equals("client") ? recordClientStep(step) : recordDelivery(step);
     }
 
     private History recordCallerStep(HostStep step) {
@@ -83,11 +83,11 @@ public record Deliveries(
         if (!(step.received().orElseThrow().message() instanceof SingleMessage message)
                 || !(message.m() instanceof KvMessage.Reply(int _, var value))) return history;
         var pending = history.clients().get(client).pending();
-        boolean gets = pending.filter(it -> it.call() instanceof KeyValueMap.Get).isPresent();
-        return history.returned(client, gets ? value : Sequential.Done.DONE);
+        boolean isGet = pending.filter(it -> it.call() instanceof KeyValueMap.Get).isPresent();
+        return history.returned(client, isGet ? value : Sequential.Done.DONE);
     }
 
-    private Deliveries delivered(HostStep step) {
+    private Deliveries recordDelivery(HostStep step) {
         if (!remembers) return this;
         if (step.action() instanceof HostActions.NoReceive) {
             return with(Deliveries::resent, union(resent, step.sent()));

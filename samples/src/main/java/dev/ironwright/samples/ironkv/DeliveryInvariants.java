@@ -19,7 +19,7 @@ interface DeliveryInvariants {
     record AckListsInv(At<Host> host, HostId destination) implements Invariant {
         @Override
         public boolean holds() {
-            var state = host.state().sd().to(destination);
+            var state = host.state().sd().ackState(destination);
             var unAcked = state.unAcked();
             return unAcked.stream().allMatch(message -> message.dst().equals(destination))
                     && IntStream.range(0, unAcked.size())
@@ -29,7 +29,7 @@ interface DeliveryInvariants {
     }
 
     /// Every unacknowledged message is already in the network.
-    @When("keepsPackets")
+    @When("hasDuplicatingNetwork")
     record UnAckedListInNetwork(At<Host> host, Packets<SingleMessage> sent) implements Invariant {
         @Override
         public boolean holds() {
@@ -40,7 +40,7 @@ interface DeliveryInvariants {
     }
 
     /// A host's buffered packet was actually sent to that host.
-    @When("keepsPackets")
+    @When("hasDuplicatingNetwork")
     record BufferedPacketsInv(At<Host> host, Packets<SingleMessage> sent) implements Invariant {
         @Override
         public boolean holds() {
@@ -79,7 +79,7 @@ interface DeliveryInvariants {
         public boolean holds() {
             return !packet.source().equals(sender.id())
                     || packet.message().seqno()
-                            <= sender.state().sd().to(packet.destination()).highestSeqno()
+                            <= sender.state().sd().ackState(packet.destination()).highestSeqno()
                     || hasEndedSession(packet.destination(), sender.id(), acks);
         }
     }
@@ -91,7 +91,7 @@ interface DeliveryInvariants {
         @Override
         public boolean holds() {
             return receiver.state().sd().tombstone(sender.id())
-                    <= sender.state().sd().to(receiver.id()).highestSeqno();
+                    <= sender.state().sd().ackState(receiver.id()).highestSeqno();
         }
     }
 
@@ -114,7 +114,11 @@ interface DeliveryInvariants {
             return !packet.source().equals(sender.id())
                     || !packet.destination().equals(receiver.id())
                     || packet.message().seqno() <= receiver.state().sd().tombstone(sender.id())
-                    || sender.state().sd().to(receiver.id()).unAcked().contains(packet.message());
+                    || sender.state()
+                            .sd()
+                            .ackState(receiver.id())
+                            .unAcked()
+                            .contains(packet.message());
         }
     }
 
@@ -124,17 +128,17 @@ interface DeliveryInvariants {
         public boolean holds() {
             int before = host.before().sd().tombstone(source);
             int after = host.after().sd().tombstone(source);
-            var buffered = host.after().receivedPacket();
-            if (buffered.isEmpty()
-                    || buffered.equals(host.before().receivedPacket())
-                    || !buffered.get().source().equals(source)) {
-                boolean discarded =
+            var bufferedPacket = host.after().receivedPacket();
+            if (bufferedPacket.isEmpty()
+                    || bufferedPacket.equals(host.before().receivedPacket())
+                    || !bufferedPacket.get().source().equals(source)) {
+                boolean isSessionDiscarded =
                         source.role().equals("client")
                                 && !host.after().sd().receiveState().containsKey(source)
                                 && !host.after().sd().sendState().containsKey(source);
-                return after == before || discarded;
+                return after == before || isSessionDiscarded;
             }
-            return after == before + 1 && buffered.get().message().seqno() == after;
+            return after == before + 1 && bufferedPacket.get().message().seqno() == after;
         }
     }
 

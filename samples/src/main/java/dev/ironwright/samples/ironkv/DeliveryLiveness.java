@@ -23,12 +23,12 @@ interface DeliveryLiveness {
             implements LeadsTo {
         @Override
         public boolean from() {
-            return sender.state().sd().to(receiver.id()).highestSeqno() >= seqno;
+            return sender.state().sd().ackState(receiver.id()).highestSeqno() >= seqno;
         }
 
         @Override
         public boolean to() {
-            return sender.state().sd().to(receiver.id()).numPacketsAcked() >= seqno;
+            return sender.state().sd().ackState(receiver.id()).numPacketsAcked() >= seqno;
         }
     }
 
@@ -44,18 +44,18 @@ interface DeliveryLiveness {
         @Override
         public List<Link> links() {
             var message = new SingleMessage(seqno, receiver.id(), delegate);
-            var sent = sender.state().sd().to(receiver.id()).unAcked().contains(message);
+            var isUnAcked = sender.state().sd().ackState(receiver.id()).unAcked().contains(message);
             int lastReceived = receiver.state().sd().tombstone(sender.id());
             return List.of(
-                    link("it is to be taken next", sent && lastReceived == seqno - 1)
+                    link("it is to be taken next", isUnAcked && lastReceived == seqno - 1)
                             .byDelivery(new Packet<>(sender.id(), receiver.id(), message)),
-                    link("it was taken", sent && lastReceived >= seqno)
+                    link("it was taken", isUnAcked && lastReceived >= seqno)
                             .byDelivery(new Packet<>(receiver.id(), sender.id(), new Ack(seqno))));
         }
 
         @Override
         public boolean reached() {
-            return sender.state().sd().to(receiver.id()).numPacketsAcked() >= seqno;
+            return sender.state().sd().ackState(receiver.id()).numPacketsAcked() >= seqno;
         }
     }
 

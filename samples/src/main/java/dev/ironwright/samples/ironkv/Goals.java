@@ -13,16 +13,16 @@ import dev.ironwright.samples.ironkv.KvMessage.Shard;
 interface Goals {
 
     /// A range moves from one host to another, and from that one to a third or back.
-    @When("movesTwice")
+    @When("canMoveRangeTwice")
     record RangeMovesTwice(
             Packet<SingleMessage> first, Packet<SingleMessage> second, At<Host> owner, int key)
             implements Reachable {
         @Override
         public boolean holds() {
             return first.message().m() instanceof Delegate initial
-                    && second.message().m() instanceof Delegate onward
+                    && second.message().m() instanceof Delegate secondDelegate
                     && initial.range().contains(key)
-                    && onward.range().contains(key)
+                    && secondDelegate.range().contains(key)
                     && first.destination().equals(second.source())
                     && second.destination().equals(owner.id())
                     && owner.state().owns(owner.id(), key)
@@ -31,7 +31,7 @@ interface Goals {
     }
 
     /// A host other than the initial owner stores a value.
-    @When("movesValues")
+    @When("canMoveValues")
     record ValueMoves(At<Host> owner, int key) implements Reachable {
         @Override
         public boolean holds() {
@@ -40,7 +40,7 @@ interface Goals {
     }
 
     /// Two different hosts each own a key.
-    @When("sharesKeys")
+    @When("canSplitKeys")
     record KeysAreShared(
             At<Host> one, At<Host> other, @In("keys") int key, @In("keys") int otherKey)
             implements Reachable {
@@ -62,7 +62,7 @@ interface Goals {
     }
 
     /// A host sends a client to another host, which does not own the key yet.
-    @When("movesDuringRequests")
+    @When("canMoveDuringRequests")
     record RedirectRunsAhead(Packet<SingleMessage> packet, At<Host> host) implements Reachable {
         @Override
         public boolean holds() {
@@ -73,13 +73,13 @@ interface Goals {
     }
 
     /// A host has received a request and dropped it without replying.
-    @When("drops")
+    @When("canDropRequests")
     record RequestIsIgnored(At<Host> host, At<Client> client) implements Reachable {
         @Override
         public boolean holds() {
             var sd = host.state().sd();
             return host.state().receivedPacket().isEmpty()
-                    && sd.tombstone(client.id()) > sd.to(client.id()).highestSeqno();
+                    && sd.tombstone(client.id()) > sd.ackState(client.id()).highestSeqno();
         }
     }
 
@@ -117,8 +117,10 @@ interface Goals {
     record HostIsFull(At<Host> host, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
-            var buffered = host.state().receivedPacket().map(packet -> packet.message().m());
-            return buffered.filter(m -> m instanceof Delegate || m instanceof Shard).isPresent()
+            var bufferedMessage = host.state().receivedPacket().map(packet -> packet.message().m());
+            return bufferedMessage
+                            .filter(m -> m instanceof Delegate || m instanceof Shard)
+                            .isPresent()
                     && host.state().numDelegations() == bounds.maxDelegations() - 2;
         }
     }
@@ -129,11 +131,12 @@ interface Goals {
         @Override
         public boolean holds() {
             var sd = host.state().sd();
-            int delegated =
+            int delegateCount =
                     bounds.servers().stream()
-                            .mapToInt(other -> sd.to(other).highestSeqno() + sd.tombstone(other))
+                            .mapToInt(other ->
+                                    sd.ackState(other).highestSeqno() + sd.tombstone(other))
                             .sum();
-            return host.state().numDelegations() > 1 + delegated;
+            return host.state().numDelegations() > 1 + delegateCount;
         }
     }
 
@@ -150,7 +153,7 @@ interface Goals {
     }
 
     /// A host ignores a `Delegate` message forged by the administrator.
-    @When("forges")
+    @When("canForgeDelegates")
     record ForgedDelegateIsIgnored(At<Host> host, Packet<SingleMessage> packet)
             implements Reachable {
         @Override

@@ -37,23 +37,23 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
 
     /// Returns the number by which a key is assigned to a range.
     static int slot(String key) {
-        return number(key).orElse(Math.floorMod(key.hashCode(), SLOTS));
+        return parseCanonicalInt(key).orElse(Math.floorMod(key.hashCode(), SLOTS));
     }
 
-    private static Optional<Integer> number(String text) {
+    private static Optional<Integer> parseCanonicalInt(String text) {
         return Optional.ofNullable(Ints.tryParse(text)).filter(it -> it.toString().equals(text));
     }
 
     /// Returns the value of any key.
     Optional<String> read(String key) {
         return Optional.ofNullable(strings.get(key))
-                .or(() -> number(key).flatMap(this::lookup).map(String::valueOf));
+                .or(() -> parseCanonicalInt(key).flatMap(this::lookup).map(String::valueOf));
     }
 
     /// Returns the table in which any key has this value, or none.
     Hashtable write(String key, Optional<String> value) {
-        var numericKey = number(key);
-        var numericValue = value.flatMap(Hashtable::number);
+        var numericKey = parseCanonicalInt(key);
+        var numericValue = value.flatMap(Hashtable::parseCanonicalInt);
         var table = numericKey.isPresent() ? set(numericKey.get(), numericValue) : this;
         if (numericKey.isPresent() && numericValue.isPresent()) return table;
         return new Hashtable(table.values(), KeyValueTable.with(strings, key, value));
@@ -85,11 +85,11 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
 
     /// The table in which the key has this value, or none.
     public Hashtable set(int key, Optional<Integer> value) {
-        var rest = KeyValueTable.with(strings, Integer.toString(key), Optional.empty());
-        return new Hashtable(numbersWith(key, value).values(), rest);
+        var remainingStrings = KeyValueTable.with(strings, Integer.toString(key), Optional.empty());
+        return new Hashtable(withNumericEntry(key, value).values(), remainingStrings);
     }
 
-    private Hashtable numbersWith(int key, Optional<Integer> value) {
+    private Hashtable withNumericEntry(int key, Optional<Integer> value) {
         var others = PersistentMaps.copyOf(values);
         if (value.isEmpty()) return new Hashtable(others.minus(key));
         return new Hashtable(others.plus(key, value.get()));
@@ -112,16 +112,16 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
                 PersistentMaps.copyOf(strings).plusAll(other.strings));
     }
 
-    private Hashtable filter(IntPredicate wanted) {
+    private Hashtable filter(IntPredicate keepsKey) {
         TreePMap<Integer, Integer> remaining = PersistentMaps.copyOf(values);
         for (int key : values.keySet()) {
-            if (!wanted.test(key)) remaining = remaining.minus(key);
+            if (!keepsKey.test(key)) remaining = remaining.minus(key);
         }
-        TreePMap<String, String> rest = PersistentMaps.copyOf(strings);
+        TreePMap<String, String> remainingStrings = PersistentMaps.copyOf(strings);
         for (var key : strings.keySet()) {
-            if (!wanted.test(slot(key))) rest = rest.minus(key);
+            if (!keepsKey.test(slot(key))) remainingStrings = remainingStrings.minus(key);
         }
-        return new Hashtable(remaining, rest);
+        return new Hashtable(remaining, remainingStrings);
     }
 
     @Override

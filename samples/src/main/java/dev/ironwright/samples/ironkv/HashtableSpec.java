@@ -28,7 +28,7 @@ public final class HashtableSpec implements Specification<HashtableSpec.Bounds> 
             return range(1, lastSeqno);
         }
 
-        public List<Optional<Integer>> settings() {
+        public List<Optional<Integer>> writableValues() {
             return prepend(Optional.empty(), map(values, Optional::of));
         }
     }
@@ -36,8 +36,8 @@ public final class HashtableSpec implements Specification<HashtableSpec.Bounds> 
     /// The abstract hash table, with all executed requests and their replies.
     public record State(Hashtable ht, Set<AppRequest> requests, Set<AppReply> replies) {
 
-        State executing(Hashtable changed, AppRequest request, AppReply reply) {
-            return new State(changed, plus(requests, request), plus(replies, reply));
+        State recordExecution(Hashtable newTable, AppRequest request, AppReply reply) {
+            return new State(newTable, plus(requests, request), plus(replies, reply));
         }
     }
 
@@ -52,21 +52,22 @@ public final class HashtableSpec implements Specification<HashtableSpec.Bounds> 
         @Override
         public Outcome<State> step(State s) {
             var reply = new AppReply(replySeqno, key, s.ht.lookup(key));
-            return to(s.executing(s.ht, new AppGet(seqno, key), reply));
+            return to(s.recordExecution(s.ht, new AppGet(seqno, key), reply));
         }
     }
 
     /// Writes a key and replies with the new value.
     public record Put(
             int key,
-            @In("settings") Optional<Integer> value,
+            @In("writableValues") Optional<Integer> value,
             @In("seqnos") int seqno,
             @In("seqnos") int replySeqno)
             implements SharedAction<State> {
         @Override
         public Outcome<State> step(State s) {
             var reply = new AppReply(replySeqno, key, value);
-            return to(s.executing(s.ht.set(key, value), new AppSet(seqno, key, value), reply));
+            return to(
+                    s.recordExecution(s.ht.set(key, value), new AppSet(seqno, key, value), reply));
         }
     }
 }

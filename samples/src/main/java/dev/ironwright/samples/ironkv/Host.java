@@ -29,15 +29,15 @@ public record Host(
         implements Copyable<Host> {
 
     /// How a host starts: all keys belong to the root, and nothing is stored.
-    static Host initially(HostId rootIdentity) {
+    static Host initial(HostId rootIdentity) {
         return new Host(
-                DelegationMap.allTo(rootIdentity),
+                DelegationMap.allOwnedBy(rootIdentity),
                 Hashtable.EMPTY,
                 SingleDelivery.EMPTY,
                 Optional.empty(),
                 1,
                 ImmutableSet.of(),
-                Turn.FIRST);
+                Turn.INITIAL);
     }
 
     /// Whether this host thinks that it owns the key.
@@ -46,14 +46,14 @@ public record Host(
     }
 
     /// Records that a range has moved to or from this host.
-    Host delegating(DelegationMap map, Hashtable table) {
+    Host applyDelegation(DelegationMap map, Hashtable table) {
         return with(Host::delegationMap, map)
                 .with(Host::h, table)
                 .with(Host::numDelegations, numDelegations + 1);
     }
 
     /// Records an executed request if `remembersRequests` is set.
-    Host executing(AppRequest request, Bounds bounds) {
+    Host recordExecution(AppRequest request, Bounds bounds) {
         if (!bounds.remembersRequests()) return this;
         var requests = ImmutableSet.<AppRequest>builder().addAll(receivedRequests).add(request);
         return with(Host::receivedRequests, requests.build());

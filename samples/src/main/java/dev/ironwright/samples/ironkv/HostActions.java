@@ -21,29 +21,29 @@ interface HostActions {
         @Override
         public Outcome<Host> step(Host self, Packet<Frame> in, Local at) {
             if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not scheduled");
-            var host = self.with(Host::turn, bounds.scheduler().after(self.turn()));
+            var host = self.with(Host::turn, bounds.scheduler().nextTurn(self.turn()));
             if (self.receivedPacket().isPresent()) {
-                return host.equals(self) ? skip("has a message to process first") : to(host);
+                return host.equals(self) ? skip("has an unprocessed message") : to(host);
             }
             return switch (in.message()) {
-                case Ack ack when !bounds.acks() -> skip("acknowledgements are lost here");
-                case Ack ack -> to(host.with(Host::sd, self.sd().acknowledged(in.source(), ack)));
+                case Ack ack when !bounds.acks() -> skip("the bounds disable acks");
+                case Ack ack -> to(host.with(Host::sd, self.sd().receiveAck(in.source(), ack)));
                 case SingleMessage message ->
                         receive(host, new Packet<>(in.source(), in.destination(), message));
-                case Locate locate -> locate(host, in.source(), locate, at);
+                case Locate locate -> handleLocate(host, in.source(), locate, at);
                 case Located _ -> to(host);
             };
         }
 
-        private Outcome<Host> locate(Host host, HostId client, Locate locate, Local at) {
-            var resent =
+        private Outcome<Host> handleLocate(Host host, HostId client, Locate locate, Local at) {
+            var resendMove =
                     to(host).sendAll(
-                                    host.sd().to(client).unAcked().stream()
+                                    host.sd().ackState(client).unAcked().stream()
                                             .filter(reply -> LargeReplies.isLarge(reply.m()))
                                             .map(reply -> new Outcome.Send(client, reply))
                                             .toList());
-            if (!host.owns(at.self(), locate.key())) return resent;
-            return resent.send(client, new Located(locate.round(), host.delegationMap()));
+            if (!host.owns(at.self(), locate.key())) return resendMove;
+            return resendMove.send(client, new Located(locate.round(), host.delegationMap()));
         }
 
         private Outcome<Host> receive(Host host, Packet<SingleMessage> in) {
@@ -51,12 +51,12 @@ interface HostActions {
             var message = in.message();
             var ack = new Ack(message.seqno());
             if (sd.isNext(in.source(), message)) {
-                var next = host.with(Host::sd, sd.receiving(in.source()));
+                var next = host.with(Host::sd, sd.recordReceipt(in.source()));
                 return to(next.with(Host::receivedPacket, Optional.of(in))).send(in.source(), ack);
             }
             if (sd.isDuplicate(in.source(), message)) return to(host).send(in.source(), ack);
             return bounds.scheduler() == Scheduler.FREE
-                    ? skip("messages before it are missing")
+                    ? skip("an earlier message is missing")
                     : to(host);
         }
     }
@@ -66,9 +66,10 @@ interface HostActions {
     record TimeoutReceive(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (bounds.scheduler() == Scheduler.FREE) return skip("round-robin is disabled");
+            if (bounds.scheduler() == Scheduler.FREE)
+                return skip("the round-robin scheduler is off");
             if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not scheduled");
-            return to(self.with(Host::turn, bounds.scheduler().after(self.turn())));
+            return to(self.with(Host::turn, bounds.scheduler().nextTurn(self.turn())));
         }
     }
 
@@ -78,14 +79,14 @@ interface HostActions {
         @Override
         public Outcome<Host> step(Host self, Local at) {
             if (!bounds.scheduler().allows(self.turn(), Turn.PROCESS)) return skip("not scheduled");
-            var host = self.with(Host::turn, bounds.scheduler().after(self.turn()));
-            var received = self.receivedPacket();
-            if (received.isEmpty()) {
+            var host = self.with(Host::turn, bounds.scheduler().nextTurn(self.turn()));
+            var bufferedPacket = self.receivedPacket();
+            if (bufferedPacket.isEmpty()) {
                 return host.equals(self) ? skip("has no buffered message") : to(host);
             }
-            var processing = new Processing(host, received.get(), at, bounds);
+            var processing = new Processing(host, bufferedPacket.get(), at, bounds);
             if (!processing.shouldProcess()) {
-                return host.equals(self) ? skip("has no room for more delegations") : to(host);
+                return host.equals(self) ? skip("is at its delegation limit") : to(host);
             }
             return oneOf(processing.transitions());
         }
@@ -98,7 +99,7 @@ interface HostActions {
         public Outcome<Host> step(Host self, Local at) {
             if (!bounds.scheduler().allows(self.turn(), Turn.RESEND)) return skip("not scheduled");
             int count = (self.turn().resendCount() + 1) % bounds.resendEvery();
-            var next = bounds.scheduler().after(self.turn());
+            var next = bounds.scheduler().nextTurn(self.turn());
             var host = to(self.with(Host::turn, new Turn(next.nextActionIndex(), count)));
             if (count != 0) return host;
             return host.sendAll(

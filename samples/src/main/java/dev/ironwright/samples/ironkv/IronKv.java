@@ -15,7 +15,7 @@ import dev.ironwright.protocols.Setup;
 /// retransmitted, because the network may lose, duplicate, delay and reorder packets.
 @KeyValueService(transactions = true)
 @CompatibleCode(
-        current = "317f79db3810a758",
+        current = "31f7b973ca949889",
         earlier = {"c385d1dfd6adf2c5", "8522bdc9b2fdfe47", "e99de6e519d5f7ed"})
 public final class IronKv
         implements Protocol<Bounds>,
@@ -32,18 +32,18 @@ public final class IronKv
 
     @Override
     public Setup setup(Bounds bounds) {
-        var root = Host.initially(new HostId("host", 0));
+        var initialHost = Host.initial(new HostId("host", 0));
         var setup =
                 new Setup()
-                        .hosts(Host.class, bounds.hosts(), at -> Outcome.to(root))
-                        .hosts(Client.class, bounds.clients(), at -> Outcome.to(Client.FIRST))
-                        .hosts(Administrator.class, 1, at -> Outcome.to(Administrator.FIRST))
+                        .hosts(Host.class, bounds.hosts(), at -> Outcome.to(initialHost))
+                        .hosts(Client.class, bounds.clients(), at -> Outcome.to(Client.INITIAL))
+                        .hosts(Administrator.class, 1, at -> Outcome.to(Administrator.INITIAL))
                         .hosts(
                                 Caller.class,
                                 bounds.callers(),
-                                at -> Outcome.to(Caller.initially(at.self(), bounds.servers())))
+                                at -> Outcome.to(Caller.initial(at.self(), bounds.servers())))
                         .programs(Visitor.class, Client.class, Administrator.class, Caller.class)
-                        .ghost(Deliveries.none(bounds));
+                        .ghost(Deliveries.initial(bounds));
         // A history lists its clients by number.
         if (!bounds.recordsHistory()) {
             setup = setup.symmetric(Client.class);

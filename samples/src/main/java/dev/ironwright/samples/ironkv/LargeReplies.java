@@ -13,20 +13,20 @@ final class LargeReplies {
     private LargeReplies() {}
 
     static boolean isLarge(KvMessage message) {
-        return size(message) > 0;
+        return largeReplyChars(message) > 0;
     }
 
     /// Returns whether the host can retain this reply too.
     static boolean hasRoomFor(KvMessage reply, SingleDelivery sd) {
         if (!isLarge(reply)) return true;
-        long total = size(reply);
-        for (var retained : sd.unAcked()) {
-            total += size(retained.m());
+        long total = largeReplyChars(reply);
+        for (var unAckedMessage : sd.unAcked()) {
+            total += largeReplyChars(unAckedMessage.m());
         }
         return total <= MAX_TOTAL_CHARS;
     }
 
-    private static int size(KvMessage message) {
+    private static int largeReplyChars(KvMessage message) {
         return message instanceof TransactionReply(var text) && text.length() >= MIN_CHARS
                 ? text.length()
                 : 0;

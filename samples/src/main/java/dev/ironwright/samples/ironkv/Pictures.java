@@ -29,7 +29,7 @@ interface Pictures {
             return column(
                     row(keys),
                     text("ranges: " + state.delegationMap().lows().size()),
-                    column(acceptedNumbers(state)),
+                    column(receivedSeqnoLabels(state)),
                     state.receivedPacket()
                             .map(it -> text("received " + label(it.message().m())))
                             .orElse(nothing()),
@@ -37,7 +37,7 @@ interface Pictures {
         }
 
         /// Lists the highest sequence number that the host has accepted from each sender.
-        private List<Shape> acceptedNumbers(Host state) {
+        private List<Shape> receivedSeqnoLabels(Host state) {
             return state.sd().receiveState().entrySet().stream()
                     .map(it -> "#" + it.getValue() + " from " + it.getKey())
                     .sorted()

@@ -41,12 +41,12 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
     /// Returns the possible transitions, each of which clears the buffer.
     List<Outcome.Move<Host>> transitions() {
         return switch (in.message().m()) {
-            case GetRequest get -> get(get);
-            case SetRequest set -> set(set);
-            case Delegate delegate -> List.of(delegate(delegate));
-            case Shard shard -> List.of(shard(shard));
-            case BytesRequest request -> bytes(request);
-            case Transaction request -> transaction(request);
+            case GetRequest get -> processGet(get);
+            case SetRequest set -> processSet(set);
+            case Delegate delegate -> List.of(processDelegate(delegate));
+            case Shard shard -> List.of(processShard(shard));
+            case BytesRequest request -> processBytesRequest(request);
+            case Transaction request -> processTransaction(request);
             case Reply _, Redirect _, BytesReply _, TransactionReply _, Busy _ -> List.of(ignore());
         };
     }
@@ -59,103 +59,104 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
         return host.with(Host::receivedPacket, Optional.empty());
     }
 
-    private List<Outcome.Move<Host>> get(GetRequest get) {
+    private List<Outcome.Move<Host>> processGet(GetRequest get) {
         if (!self.owns(at.self(), get.key())) return redirect(get.key());
         var bytes = Optional.ofNullable(self.h().strings().get(Integer.toString(get.key())));
-        if (bytes.isPresent()) return answer(self, new BytesReply(bytes));
-        return answer(
-                self.executing(new AppGet(in.message().seqno(), get.key()), bounds),
+        if (bytes.isPresent()) return replyOrIgnore(self, new BytesReply(bytes));
+        return replyOrIgnore(
+                self.recordExecution(new AppGet(in.message().seqno(), get.key()), bounds),
                 new Reply(get.key(), self.h().lookup(get.key())));
     }
 
-    private List<Outcome.Move<Host>> set(SetRequest set) {
+    private List<Outcome.Move<Host>> processSet(SetRequest set) {
         if (!self.owns(at.self(), set.key())) return redirect(set.key());
-        return answer(
+        return replyOrIgnore(
                 self.with(Host::h, self.h().set(set.key(), set.value()))
-                        .executing(
+                        .recordExecution(
                                 new AppSet(in.message().seqno(), set.key(), set.value()), bounds),
                 new Reply(set.key(), set.value()));
     }
 
-    private List<Outcome.Move<Host>> bytes(BytesRequest request) {
+    private List<Outcome.Move<Host>> processBytesRequest(BytesRequest request) {
         int slot = Hashtable.slot(request.key());
         if (!self.owns(at.self(), slot)) return redirect(slot);
         var before = self.h().read(request.key());
-        if (!request.writes()) return answer(self, new BytesReply(before));
-        return answer(
+        if (!request.writes()) return replyOrIgnore(self, new BytesReply(before));
+        return replyOrIgnore(
                 self.with(Host::h, self.h().write(request.key(), request.value())),
                 new BytesReply(before.map(_ -> "")));
     }
 
     /// The owner of the first key executes the whole transaction, or none of it.
-    private List<Outcome.Move<Host>> transaction(Transaction request) {
-        var parsed = KeyValueTransaction.parse(request.text());
-        if (parsed.isEmpty()) return List.of(ignore());
-        var keys = parsed.get().keys();
+    private List<Outcome.Move<Host>> processTransaction(Transaction request) {
+        var parsedTransaction = KeyValueTransaction.parse(request.text());
+        if (parsedTransaction.isEmpty()) return List.of(ignore());
+        var keys = parsedTransaction.get().keys();
         int firstSlot = Hashtable.slot(keys.getFirst());
         if (!self.owns(at.self(), firstSlot)) return redirect(firstSlot);
         for (var key : keys.subList(1, keys.size())) {
             if (!self.owns(at.self(), Hashtable.slot(key))) {
-                return answer(self, new TransactionReply(KeyValueTransaction.CROSS_SHARD_REPLY));
+                return replyOrIgnore(
+                        self, new TransactionReply(KeyValueTransaction.CROSS_SHARD_REPLY));
             }
         }
-        var result = parsed.get().execute(key -> self.h().read(key));
+        var result = parsedTransaction.get().execute(key -> self.h().read(key));
         var reply = new TransactionReply(result.reply());
-        if (!LargeReplies.hasRoomFor(reply, self.sd())) return answer(self, new Busy());
+        if (!LargeReplies.hasRoomFor(reply, self.sd())) return replyOrIgnore(self, new Busy());
         var table = self.h();
         for (var update : result.updates()) {
             table = table.write(update.key(), update.value());
         }
-        return answer(self.with(Host::h, table), reply);
+        return replyOrIgnore(self.with(Host::h, table), reply);
     }
 
     private List<Outcome.Move<Host>> redirect(int key) {
-        return answer(self, new Redirect(key, self.delegationMap().owner(key)));
+        return replyOrIgnore(self, new Redirect(key, self.delegationMap().owner(key)));
     }
 
     /// Returns the possible transitions: apply the change and reply, or ignore the request.
     /// Ignoring is the only option once the sequence numbers are exhausted.
-    private List<Outcome.Move<Host>> answer(Host changed, KvMessage answer) {
+    private List<Outcome.Move<Host>> replyOrIgnore(Host nextState, KvMessage answer) {
         var quota = new KeyValueQuota(bounds.maxStoreBytes());
-        if (quota.maxBytes() > 0 && !quota.allows(self.h().bytes(), changed.h().bytes())) {
-            return answer(self, new TransactionReply(quota.rejection()));
+        if (quota.maxBytes() > 0 && !quota.allows(self.h().bytes(), nextState.h().bytes())) {
+            return replyOrIgnore(self, new TransactionReply(quota.rejection()));
         }
-        var sending = changed.sd().send(in.source(), answer, bounds.maxSeqno());
-        if (sending.isEmpty()) return List.of(ignore());
-        var answered = sendReliably(changed, in.source(), sending.get());
-        return bounds.ignores() ? List.of(answered, ignore()) : List.of(answered);
+        var sendResult = nextState.sd().send(in.source(), answer, bounds.maxSeqno());
+        if (sendResult.isEmpty()) return List.of(ignore());
+        var replyMove = sendReliably(nextState, in.source(), sendResult.get());
+        return bounds.ignores() ? List.of(replyMove, ignore()) : List.of(replyMove);
     }
 
     private static Outcome.Move<Host> sendReliably(
-            Host from, HostId to, SingleDelivery.Sending sending) {
-        return Outcome.to(clearBuffer(from.with(Host::sd, sending.sender())))
-                .send(to, sending.message());
+            Host from, HostId to, SingleDelivery.SendResult sendResult) {
+        return Outcome.to(clearBuffer(from.with(Host::sd, sendResult.sender())))
+                .send(to, sendResult.message());
     }
 
-    private Outcome.Move<Host> delegate(Delegate delegate) {
+    private Outcome.Move<Host> processDelegate(Delegate delegate) {
         if (!isHost(in.source())) return ignore();
-        var map = self.delegationMap().delegating(delegate.range(), at.self());
+        var map = self.delegationMap().withOwner(delegate.range(), at.self());
         var table = self.h().without(delegate.range()).plus(delegate.table());
-        return Outcome.to(clearBuffer(self.delegating(map, table)));
+        return Outcome.to(clearBuffer(self.applyDelegation(map, table)));
     }
 
-    private Outcome.Move<Host> shard(Shard shard) {
+    private Outcome.Move<Host> processShard(Shard shard) {
         var range = shard.range();
         var recipient = shard.recipient();
         if (recipient.equals(at.self())) return ignore();
         if (range.isEmpty()) return ignore();
         if (!isHost(recipient)) return ignore();
-        if (!self.delegationMap().delegatesAll(range, at.self())) return ignore();
+        if (!self.delegationMap().isRangeOwnedBy(range, at.self())) return ignore();
         var table = self.h().within(range);
         if (table.values().size() >= bounds.maxHashtableSize()) return ignore();
         if (!table.fitsInMessage()) return ignore();
-        var sending = self.sd().send(recipient, new Delegate(range, table), bounds.maxSeqno());
-        if (sending.isEmpty()) {
-            return Outcome.to(clearBuffer(self.delegating(self.delegationMap(), self.h())));
+        var sendResult = self.sd().send(recipient, new Delegate(range, table), bounds.maxSeqno());
+        if (sendResult.isEmpty()) {
+            return Outcome.to(clearBuffer(self.applyDelegation(self.delegationMap(), self.h())));
         }
-        var map = self.delegationMap().delegating(range, recipient);
+        var map = self.delegationMap().withOwner(range, recipient);
         return sendReliably(
-                self.delegating(map, self.h().without(range)), recipient, sending.get());
+                self.applyDelegation(map, self.h().without(range)), recipient, sendResult.get());
     }
 
     private boolean isHost(HostId host) {

@@ -55,18 +55,19 @@ public record Router(
 
     /// Starts a request. The previous one must have completed.
     Router start(int key, boolean writes, KvMessage message, List<Packet<Frame>> out) {
-        var started = with(Router::pending, Optional.of(new Request(key, writes, message, round)));
+        var withRequest =
+                with(Router::pending, Optional.of(new Request(key, writes, message, round)));
         for (var host : hosts) {
             var route = routes.get(host);
             if (hosts.size() == 1 || route != null && route.owner(key).equals(host)) {
-                return started.submit(host, out);
+                return withRequest.submit(host, out);
             }
         }
-        return started.locate(hosts, out);
+        return withRequest.sendLocate(hosts, out);
     }
 
     /// Sends a host a message that has no reply, and starts a read that it processes afterwards.
-    Router readAfter(HostId host, KvMessage message, int key, List<Packet<Frame>> out) {
+    Router sendThenRead(HostId host, KvMessage message, int key, List<Packet<Frame>> out) {
         var read = new Request(key, false, new KvMessage.GetRequest(key), round);
         return send(host, message, out).with(Router::pending, Optional.of(read)).submit(host, out);
     }
@@ -80,11 +81,11 @@ public record Router(
     Router retry(List<Packet<Frame>> out) {
         if (pending.isEmpty()) return this;
         if (target.isPresent()) {
-            for (var message : sd.to(target.get()).unAcked()) {
+            for (var message : sd.ackState(target.get()).unAcked()) {
                 out.add(new Packet<>(self, message.dst(), message));
             }
         }
-        return locate(mayChangeHost() ? hosts : List.of(target.orElseThrow()), out);
+        return sendLocate(mayChangeHost() ? hosts : List.of(target.orElseThrow()), out);
     }
 
     private boolean mayChangeHost() {
@@ -94,8 +95,8 @@ public record Router(
     /// Handles a frame. If that clears `pending`, the frame contains the request's reply.
     Router receive(HostId source, Frame frame, List<Packet<Frame>> out) {
         return switch (frame) {
-            case Ack ack -> with(Router::sd, sd.acknowledged(source, ack));
-            case Located located -> located(source, located, out);
+            case Ack ack -> with(Router::sd, sd.receiveAck(source, ack));
+            case Located located -> handleLocated(source, located, out);
             case Locate _ -> this;
             case SingleMessage message -> {
                 boolean isNext = sd.isNext(source, message);
@@ -103,41 +104,48 @@ public record Router(
                     out.add(new Packet<>(self, source, new Ack(message.seqno())));
                 }
                 yield isNext
-                        ? with(Router::sd, sd.receiving(source)).replied(source, message.m(), out)
+                        ? with(Router::sd, sd.recordReceipt(source))
+                                .handleReply(source, message.m(), out)
                         : this;
             }
         };
     }
 
-    private Router located(HostId owner, Located located, List<Packet<Frame>> out) {
+    private Router handleLocated(HostId owner, Located located, List<Packet<Frame>> out) {
         if (pending.isEmpty() || located.round() != round || !mayChangeHost()) return this;
         if (target.equals(Optional.of(owner))) return this;
         if (!located.map().owner(pending.get().key()).equals(owner)) return this;
-        var next = target.isPresent() ? suspect(target.get()).abandoning(target.get(), 1) : this;
-        var learned = PersistentMaps.copyOf(next.routes()).plus(owner, located.map());
-        return next.with(Router::routes, learned).with(Router::round, round + 1).submit(owner, out);
+        var next =
+                target.isPresent()
+                        ? suspect(target.get()).addAbandonedReads(target.get(), 1)
+                        : this;
+        var newRoutes = PersistentMaps.copyOf(next.routes()).plus(owner, located.map());
+        return next.with(Router::routes, newRoutes)
+                .with(Router::round, round + 1)
+                .submit(owner, out);
     }
 
-    private Router replied(HostId source, KvMessage reply, List<Packet<Frame>> out) {
-        if (abandonedReads.getOrDefault(source, 0) > 0) return abandoning(source, -1);
+    private Router handleReply(HostId source, KvMessage reply, List<Packet<Frame>> out) {
+        if (abandonedReads.getOrDefault(source, 0) > 0) return addAbandonedReads(source, -1);
         if (!target.equals(Optional.of(source))) return this;
-        var released = with(Router::target, Optional.empty());
+        var withoutTarget = with(Router::target, Optional.empty());
         if (!(reply instanceof Redirect || reply instanceof Busy)) {
-            return released.with(Router::pending, Optional.empty());
+            return withoutTarget.with(Router::pending, Optional.empty());
         }
         // A redirect may name a former owner that is down, so it is not followed.
-        var declined = released.suspect(source);
-        if (round - pending.orElseThrow().firstRound() >= MAX_IMMEDIATE_ATTEMPTS) return declined;
-        return declined.locate(hosts, out);
+        var withoutRoute = withoutTarget.suspect(source);
+        if (round - pending.orElseThrow().firstRound() >= MAX_IMMEDIATE_ATTEMPTS)
+            return withoutRoute;
+        return withoutRoute.sendLocate(hosts, out);
     }
 
-    private Router abandoning(HostId host, int change) {
-        int count = abandonedReads.getOrDefault(host, 0) + change;
+    private Router addAbandonedReads(HostId host, int delta) {
+        int count = abandonedReads.getOrDefault(host, 0) + delta;
         return with(
                 Router::abandonedReads, PersistentMaps.copyOf(abandonedReads).plus(host, count));
     }
 
-    private Router locate(List<HostId> candidates, List<Packet<Frame>> out) {
+    private Router sendLocate(List<HostId> candidates, List<Packet<Frame>> out) {
         for (var host : candidates) {
             out.add(new Packet<>(self, host, new Locate(pending.orElseThrow().key(), round)));
         }
@@ -150,8 +158,8 @@ public record Router(
     }
 
     private Router send(HostId host, KvMessage message, List<Packet<Frame>> out) {
-        var sending = sd.send(host, message, Integer.MAX_VALUE).orElseThrow();
-        out.add(new Packet<>(self, host, sending.message()));
-        return with(Router::sd, sending.sender());
+        var sendResult = sd.send(host, message, Integer.MAX_VALUE).orElseThrow();
+        out.add(new Packet<>(self, host, sendResult.message()));
+        return with(Router::sd, sendResult.sender());
     }
 }

@@ -23,7 +23,7 @@ public enum Scheduler {
         static final int PROCESS = 1;
         static final int RESEND = 2;
 
-        static final Turn FIRST = new Turn(RECEIVE, 0);
+        static final Turn INITIAL = new Turn(RECEIVE, 0);
     }
 
     boolean allows(Turn turn, int action) {
@@ -31,7 +31,7 @@ public enum Scheduler {
     }
 
     /// The turn after an action that does not count rounds.
-    Turn after(Turn turn) {
+    Turn nextTurn(Turn turn) {
         return this == FREE
                 ? turn
                 : new Turn((turn.nextActionIndex() + 1) % ACTIONS, turn.resendCount());

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 interface ServiceClaims {
 
     /// Maps the entries on all hosts and in flight to the specification's single hash table.
-    @When("keepsPackets")
+    @When("hasDuplicatingNetwork")
     record RefinesHashtable(Hosts<Host> hosts, Packets<SingleMessage> sent, Bounds bounds)
             implements Refinement<HashtableSpec.State> {
         @Override
@@ -36,13 +36,13 @@ interface ServiceClaims {
             return new HashtableSpec()
                     .within(
                             new HashtableSpec.Bounds(
-                                    bounds.keys(), bounds.values(), bounds.lastRequest()));
+                                    bounds.keys(), bounds.values(), bounds.maxRequestSeqno()));
         }
 
         @Override
         public HashtableSpec.State abstraction() {
             return new HashtableSpec.State(
-                    table(),
+                    abstractTable(),
                     hosts.states()
                             .flatMap(host -> host.receivedRequests().stream())
                             .collect(toImmutableSet()),
@@ -50,7 +50,7 @@ interface ServiceClaims {
         }
 
         /// Builds the abstract table by reading each key from the host or packet that owns it.
-        private Hashtable table() {
+        private Hashtable abstractTable() {
             var placement = Placement.of(hosts, sent);
             var values = new TreeMap<Integer, Integer>();
             for (int key : bounds.keys()) {
@@ -62,11 +62,11 @@ interface ServiceClaims {
         private ImmutableSet<AppReply> replies() {
             return sent.stream()
                     .filter(packet -> bounds.servers().contains(packet.source()))
-                    .flatMap(packet -> reply(packet.message()).stream())
+                    .flatMap(packet -> toAppReply(packet.message()).stream())
                     .collect(toImmutableSet());
         }
 
-        private static Optional<AppReply> reply(SingleMessage message) {
+        private static Optional<AppReply> toAppReply(SingleMessage message) {
             return message.m() instanceof Reply(int key, var value)
                     ? Optional.of(new AppReply(message.seqno(), key, value))
                     : Optional.empty();
@@ -111,16 +111,17 @@ interface ServiceClaims {
     }
 
     /// Every request that the hash table has executed was sent to a host.
-    @When("keepsPackets")
+    @When("hasDuplicatingNetwork")
     record RequestsWereSent(HashtableSpec.State table, Packets<SingleMessage> sent)
             implements Invariant {
         @Override
         public boolean holds() {
             return table.requests().stream()
-                    .allMatch(request -> sent.messages().anyMatch(it -> carries(it, request)));
+                    .allMatch(
+                            request -> sent.messages().anyMatch(it -> carriesRequest(it, request)));
         }
 
-        private static boolean carries(SingleMessage message, AppRequest request) {
+        private static boolean carriesRequest(SingleMessage message, AppRequest request) {
             return message.seqno() == request.seqno()
                     && switch (request) {
                         case AppGet get -> message.m().equals(new GetRequest(get.key()));

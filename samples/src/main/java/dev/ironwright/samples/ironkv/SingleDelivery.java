@@ -24,7 +24,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
     }
 
     /// A newly numbered message and the sender's updated delivery state.
-    record Sending(SingleDelivery sender, SingleMessage message) {}
+    record SendResult(SingleDelivery sender, SingleMessage message) {}
 
     /// The number of the last message received from this source.
     public int tombstone(HostId source) {
@@ -32,19 +32,21 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
     }
 
     /// Returns the retransmission state for a destination.
-    public AckState to(HostId destination) {
+    public AckState ackState(HostId destination) {
         return sendState.getOrDefault(destination, AckState.EMPTY);
     }
 
     /// Assigns the next sequence number, or returns empty if they are exhausted.
-    Optional<Sending> send(HostId destination, KvMessage m, int maxSeqno) {
-        int seqno = to(destination).highestSeqno() + 1;
+    Optional<SendResult> send(HostId destination, KvMessage m, int maxSeqno) {
+        int seqno = ackState(destination).highestSeqno() + 1;
         if (seqno > maxSeqno) {
             return Optional.empty();
         }
         var message = new SingleMessage(seqno, destination, m);
         return Optional.of(
-                new Sending(withAckState(destination, to(destination).sending(message)), message));
+                new SendResult(
+                        withAckState(destination, ackState(destination).appendUnAcked(message)),
+                        message));
     }
 
     /// Whether this is the next message from that source.
@@ -58,30 +60,30 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
     }
 
     /// Records the receipt of the next message from this source.
-    SingleDelivery receiving(HostId source) {
+    SingleDelivery recordReceipt(HostId source) {
         return new SingleDelivery(
                 PersistentMaps.copyOf(receiveState).plus(source, tombstone(source) + 1), sendState);
     }
 
     /// After an acknowledgement from this destination.
-    SingleDelivery acknowledged(HostId destination, Ack ack) {
+    SingleDelivery receiveAck(HostId destination, Ack ack) {
         if (ack.seqno() == Ack.END_OF_SESSION) {
             return new SingleDelivery(
                     PersistentMaps.copyOf(receiveState).minus(destination),
                     PersistentMaps.copyOf(sendState).minus(destination));
         }
-        return to(destination).numPacketsAcked() < ack.seqno()
-                ? withAckState(destination, to(destination).acknowledged(ack.seqno()))
+        return ackState(destination).numPacketsAcked() < ack.seqno()
+                ? withAckState(destination, ackState(destination).receiveAck(ack.seqno()))
                 : this;
     }
 
     /// Returns the unacknowledged messages to all destinations.
     ImmutableList<SingleMessage> unAcked() {
-        var all = ImmutableList.<SingleMessage>builder();
+        var messages = ImmutableList.<SingleMessage>builder();
         for (var state : sendState.values()) {
-            if (!state.unAcked().isEmpty()) all.addAll(state.unAcked());
+            if (!state.unAcked().isEmpty()) messages.addAll(state.unAcked());
         }
-        return all.build();
+        return messages.build();
     }
 
     private SingleDelivery withAckState(HostId destination, AckState state) {

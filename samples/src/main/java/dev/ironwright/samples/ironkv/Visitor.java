@@ -54,36 +54,37 @@ public final class Visitor implements Conversation<Frame> {
         plainWrite = KeyValueRequest.parse(request).filter(KeyValueRequest::writes);
         if (plainWrite.isPresent()) {
             var it = plainWrite.get();
-            return begin(
+            return startRequest(
                     Hashtable.slot(it.key()), true, new BytesRequest(it.key(), true, it.value()));
         }
         var transaction = KeyValueTransaction.parse(request);
         if (transaction.isPresent()) {
             var it = transaction.get();
-            return begin(
+            return startRequest(
                     Hashtable.slot(it.keys().getFirst()), it.writes(), new Transaction(request));
         }
-        int equals = request.indexOf('=');
-        if (equals >= 0) {
-            int key = number(request.substring(0, equals));
-            return begin(key, true, write(key, request.substring(equals + 1)));
+        int equalsIndex = request.indexOf('=');
+        if (equalsIndex >= 0) {
+            int key = parseKey(request.substring(0, equalsIndex));
+            return startRequest(key, true, writeRequest(key, request.substring(equalsIndex + 1)));
         }
         var words = request.strip().split(" +");
-        if (words[0].equals("move")) shard = Optional.of(shard(words));
-        int key = number(shard.isPresent() ? words[1] : request);
-        return begin(key, false, new GetRequest(key));
+        if (words[0].equals("move")) shard = Optional.of(parseShard(words));
+        int key = parseKey(shard.isPresent() ? words[1] : request);
+        return startRequest(key, false, new GetRequest(key));
     }
 
-    private List<Packet<Frame>> begin(int key, boolean writes, KvMessage request) {
+    private List<Packet<Frame>> startRequest(int key, boolean writes, KvMessage request) {
         var packets = new ArrayList<Packet<Frame>>();
         router = router.start(key, writes, request, packets);
         return packets;
     }
 
-    private Shard shard(String[] words) {
+    private Shard parseShard(String[] words) {
         if (words.length != 4) throw new IllegalArgumentException("wanted: move FROM TO HOST");
         var range =
-                new KeyRange(new KeyPlus.Key(number(words[1])), new KeyPlus.Key(number(words[2])));
+                new KeyRange(
+                        new KeyPlus.Key(parseKey(words[1])), new KeyPlus.Key(parseKey(words[2])));
         var recipient = hosts.stream().filter(host -> host.toString().equals(words[3])).findFirst();
         if (range.isEmpty() || recipient.isEmpty()) {
             throw new IllegalArgumentException(
@@ -92,7 +93,7 @@ public final class Visitor implements Conversation<Frame> {
         return new Shard(range, recipient.get());
     }
 
-    private static KvMessage write(int key, String value) {
+    private static KvMessage writeRequest(int key, String value) {
         if (value.isBlank()) return new SetRequest(key, Optional.empty());
         try {
             return new SetRequest(key, Optional.of(Integer.parseInt(value.strip())));
@@ -101,7 +102,7 @@ public final class Visitor implements Conversation<Frame> {
         }
     }
 
-    private static int number(String text) {
+    private static int parseKey(String text) {
         try {
             return Integer.parseInt(text.strip());
         } catch (NumberFormatException e) {
@@ -138,7 +139,8 @@ public final class Visitor implements Conversation<Frame> {
         var answer =
                 shard.isPresent()
                         ? continueMove(source, request.get().key(), packets)
-                        : Optional.of(text(request.get().message(), ((SingleMessage) frame).m()));
+                        : Optional.of(
+                                formatReply(request.get().message(), ((SingleMessage) frame).m()));
         plainWrite = Optional.empty();
         return new Heard<>(packets, answer);
     }
@@ -156,11 +158,11 @@ public final class Visitor implements Conversation<Frame> {
         }
         // Messages are processed in order, so the next reply shows whether the range has moved.
         previousOwner = Optional.of(source);
-        router = router.readAfter(source, shard.get(), key, packets);
+        router = router.sendThenRead(source, shard.get(), key, packets);
         return Optional.empty();
     }
 
-    private String text(KvMessage request, KvMessage message) {
+    private String formatReply(KvMessage request, KvMessage message) {
         if (message instanceof TransactionReply reply) return reply.text();
         if (message instanceof Reply reply) {
             return reply.value().map(String::valueOf).orElse("nothing");

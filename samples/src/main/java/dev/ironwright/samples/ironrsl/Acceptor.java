@@ -33,19 +33,19 @@ public record Acceptor(
     }
 
     /// Phase 1b.
-    Acceptor promising(Ballot ballot) {
+    Acceptor withPromise(Ballot ballot) {
         return with(Acceptor::maxBal, ballot);
     }
 
     /// Phase 2b: a vote beyond the end of the log moves the log's beginning.
-    Acceptor voting(Message2a proposal, int maxLogLength) {
+    Acceptor castVote(Message2a proposal, int maxLogLength) {
         long opn = proposal.opn();
         long point = Math.max(logTruncationPoint, opn - maxLogLength + 1);
         var next = Persistent.copyOf(votes);
         if (logTruncationPoint <= opn) {
             next = next.plus(opn, new Vote(proposal.bal(), proposal.val()));
         }
-        return promising(proposal.bal()).with(Acceptor::votes, next).removeVotesBefore(point);
+        return withPromise(proposal.bal()).with(Acceptor::votes, next).removeVotesBefore(point);
     }
 
     /// Returns whether the log has room for a batch in slot `opn`. Later slots do not count,
@@ -71,7 +71,7 @@ public record Acceptor(
     }
 
     private Acceptor removeVotesBefore(long opn) {
-        return with(Acceptor::votes, Persistent.from(opn, votes))
+        return with(Acceptor::votes, Persistent.entriesFrom(opn, votes))
                 .with(Acceptor::logTruncationPoint, opn);
     }
 
@@ -86,8 +86,8 @@ public record Acceptor(
     /// The slot that a quorum is known to have reached.
     @Opaque
     long nthHighestCheckpoint(int n) {
-        var highestFirst = new ArrayList<>(lastCheckpointedOperation);
-        highestFirst.sort(Collections.reverseOrder());
-        return highestFirst.get(n - 1);
+        var sortedCheckpoints = new ArrayList<>(lastCheckpointedOperation);
+        sortedCheckpoints.sort(Collections.reverseOrder());
+        return sortedCheckpoints.get(n - 1);
     }
 }

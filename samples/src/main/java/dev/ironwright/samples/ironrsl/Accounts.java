@@ -39,11 +39,13 @@ public record Accounts(Map<String, Long> balances) implements StateMachine {
 
     @Override
     public StateMachine restore(String saved) {
-        var all = TreePMap.<String, Long>empty();
+        var restoredBalances = TreePMap.<String, Long>empty();
         for (var line : saved.lines().toList()) {
             int space = line.lastIndexOf(' ');
-            all = all.plus(line.substring(0, space), Long.valueOf(line.substring(space + 1)));
+            restoredBalances =
+                    restoredBalances.plus(
+                            line.substring(0, space), Long.valueOf(line.substring(space + 1)));
         }
-        return new Accounts(all);
+        return new Accounts(restoredBalances);
     }
 }

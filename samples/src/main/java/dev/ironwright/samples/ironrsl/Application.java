@@ -29,9 +29,9 @@ public enum Application {
 
         /// Executes the request of a client.
         default Answered answer(Request request) {
-            var handled = handle(request.request());
-            var reply = new Reply(request.client(), request.seqno(), handled.reply());
-            return new Answered(handled.state(), reply);
+            var stateAndResponse = handle(request.request());
+            var reply = new Reply(request.client(), request.seqno(), stateAndResponse.reply());
+            return new Answered(stateAndResponse.state(), reply);
         }
 
         /// Returns true if the request is known to leave every state unchanged.
@@ -43,11 +43,11 @@ public enum Application {
         ///
         /// A read whose reply was discarded runs again. That is linearizable even on a lagging
         /// replica, because this state includes the read's slot.
-        default Reply replyToRetry(Request retry, Reply stored) {
-            if (!stored.isDiscarded()) return stored;
+        default Reply replyToRetry(Request retry, Reply storedReply) {
+            if (!storedReply.isDiscarded()) return storedReply;
             // The retry of an older request must not fail the newest one.
             var text =
-                    retry.seqno() == stored.seqno() && isRead(retry.request())
+                    retry.seqno() == storedReply.seqno() && isRead(retry.request())
                             ? handle(retry.request()).reply()
                             : SessionTable.discardedReply(retry.seqno());
             return new Reply(retry.client(), retry.seqno(), text);
@@ -81,22 +81,24 @@ public enum Application {
         }
 
         @Override
-        public Handled handle(String logged) {
-            var quota = KeyValueQuota.attachedTo(logged);
-            var handled = execute(KeyValueQuota.detachFrom(logged));
-            return quota.allows(values, ((KeyValue) handled.state()).values())
-                    ? handled
+        public Handled handle(String loggedRequest) {
+            var quota = KeyValueQuota.attachedTo(loggedRequest);
+            var stateAndResponse = execute(KeyValueQuota.detachFrom(loggedRequest));
+            return quota.allows(values, ((KeyValue) stateAndResponse.state()).values())
+                    ? stateAndResponse
                     : new Handled(this, quota.rejection());
         }
 
         private Handled execute(String request) {
-            var binary = KeyValueTransaction.parse(request);
-            if (binary.isPresent()) return execute(binary.get());
-            int equals = request.indexOf('=');
-            var key = equals < 0 ? request : request.substring(0, equals);
+            var transaction = KeyValueTransaction.parse(request);
+            if (transaction.isPresent()) return execute(transaction.get());
+            int separatorIndex = request.indexOf('=');
+            var key = separatorIndex < 0 ? request : request.substring(0, separatorIndex);
             var reply = Optional.ofNullable(values.get(key)).orElse("nothing");
-            if (equals < 0) return new Handled(this, reply);
-            var next = KeyValueTable.with(values, key, Optional.of(request.substring(equals + 1)));
+            if (separatorIndex < 0) return new Handled(this, reply);
+            var next =
+                    KeyValueTable.with(
+                            values, key, Optional.of(request.substring(separatorIndex + 1)));
             return new Handled(new KeyValue(next), reply);
         }
 
@@ -107,10 +109,10 @@ public enum Application {
         }
 
         @Override
-        public boolean isRead(String logged) {
-            var request = KeyValueQuota.detachFrom(logged);
-            var binary = KeyValueTransaction.parse(request);
-            return binary.isPresent() ? !binary.get().writes() : request.indexOf('=') < 0;
+        public boolean isRead(String loggedRequest) {
+            var request = KeyValueQuota.detachFrom(loggedRequest);
+            var transaction = KeyValueTransaction.parse(request);
+            return transaction.isPresent() ? !transaction.get().writes() : request.indexOf('=') < 0;
         }
     }
 
@@ -121,11 +123,11 @@ public enum Application {
         @Override
         public Handled handle(String request) {
             try {
-                var applied = machine.apply(request);
-                if (applied == null || applied.next() == null || applied.answer() == null) {
+                var result = machine.apply(request);
+                if (result == null || result.next() == null || result.answer() == null) {
                     return new Handled(this, "failed: the state machine returned null");
                 }
-                return new Handled(new Custom(applied.next()), applied.answer());
+                return new Handled(new Custom(result.next()), result.answer());
             } catch (OutOfMemoryError e) {
                 // A replica with more free memory may succeed, so continuing could diverge.
                 if (("" + e.getMessage()).matches("(Java heap|GC overhead|Metaspace).*")) throw e;
@@ -161,9 +163,10 @@ public enum Application {
 
         @Override
         public Handled handle(String request) {
-            var handled = app.handle(request);
+            var stateAndResponse = app.handle(request);
             return new Handled(
-                    new Once(handled.state(), clients, latest, earlier), handled.reply());
+                    new Once(stateAndResponse.state(), clients, latest, earlier),
+                    stateAndResponse.reply());
         }
 
         @Override
@@ -174,12 +177,14 @@ public enum Application {
                 return new Answered(
                         new Once(result.state(), clients, latest, earlier), result.reply());
             }
-            var newest = newestReply(request.client());
-            if (newest.isPresent() && request.seqno() <= newest.get().seqno()) {
-                return new Answered(this, newest.get());
+            var lastReply = newestReply(request.client());
+            if (lastReply.isPresent() && request.seqno() <= lastReply.get().seqno()) {
+                return new Answered(this, lastReply.get());
             }
-            var answered = app.answer(request);
-            return new Answered(cacheReply(answered.state(), answered.reply()), answered.reply());
+            var stateAndReply = app.answer(request);
+            return new Answered(
+                    cacheReply(stateAndReply.state(), stateAndReply.reply()),
+                    stateAndReply.reply());
         }
 
         @Override
@@ -188,8 +193,9 @@ public enum Application {
         }
 
         private Once cacheReply(State next, Reply reply) {
-            boolean full = latest.size() == clients && !latest.containsKey(reply.client());
-            return full
+            boolean isGenerationFull =
+                    latest.size() == clients && !latest.containsKey(reply.client());
+            return isGenerationFull
                     ? new Once(next, clients, Map.of(reply.client(), reply), latest)
                     : new Once(
                             next,
@@ -217,35 +223,38 @@ public enum Application {
 
         @Override
         public Handled handle(String request) {
-            var inner = app.handle(request);
-            return new Handled(new Sessions(inner.state(), capacity, replies), inner.reply());
+            var stateAndResponse = app.handle(request);
+            return new Handled(
+                    new Sessions(stateAndResponse.state(), capacity, replies),
+                    stateAndResponse.reply());
         }
 
         @Override
         public Answered answer(Request request) {
             if (request.seqno() < SessionTable.FIRST_EVICTABLE) return State.super.answer(request);
             var client = request.client();
-            var known = replies.get(client);
-            if (known == null) {
-                var rejection = table(replies).rejection(client, request.seqno());
+            var storedReply = replies.get(client);
+            if (storedReply == null) {
+                var rejection = sessionTable(replies).rejection(client, request.seqno());
                 if (rejection.isPresent()) {
                     return new Answered(this, new Reply(client, request.seqno(), rejection.get()));
                 }
-            } else if (request.seqno() <= known.seqno()) {
-                return new Answered(this, replyToRetry(request, known));
+            } else if (request.seqno() <= storedReply.seqno()) {
+                return new Answered(this, replyToRetry(request, storedReply));
             }
             var result = app.answer(request);
             var reply = result.reply();
-            boolean isLong = SessionTable.isDiscardable(reply.seqno(), reply.reply());
-            boolean isLongRead = isLong && isRead(request.request());
+            boolean isLargeReply = SessionTable.isDiscardable(reply.seqno(), reply.reply());
+            boolean isLargeReadReply = isLargeReply && isRead(request.request());
             var next =
-                    Persistent.copyOf(replies).plus(client, isLongRead ? reply.discarded() : reply);
-            if (isLong) {
-                for (var other : table(next).repliesToDiscard(client, Reply::reply)) {
+                    Persistent.copyOf(replies)
+                            .plus(client, isLargeReadReply ? reply.discarded() : reply);
+            if (isLargeReply) {
+                for (var other : sessionTable(next).repliesToDiscard(client, Reply::reply)) {
                     next = next.plus(other, Objects.requireNonNull(next.get(other)).discarded());
                 }
             }
-            if (known == null) next = next.minusAll(table(next).evictions());
+            if (storedReply == null) next = next.minusAll(sessionTable(next).evictions());
             return new Answered(new Sessions(result.state(), capacity, next), reply);
         }
 
@@ -254,7 +263,7 @@ public enum Application {
             return app.isRead(request);
         }
 
-        private SessionTable<Reply> table(Map<HostId, Reply> sessions) {
+        private SessionTable<Reply> sessionTable(Map<HostId, Reply> sessions) {
             return new SessionTable<>(sessions, Reply::seqno, capacity);
         }
 

@@ -23,7 +23,7 @@ public record Ballot(long seqno, int proposerId) implements Comparable<Ballot> {
         return compareTo(other) <= 0;
     }
 
-    static Ballot later(Ballot one, Ballot other) {
+    static Ballot max(Ballot one, Ballot other) {
         return one.isBefore(other) ? other : one;
     }
 
@@ -35,7 +35,7 @@ public record Ballot(long seqno, int proposerId) implements Comparable<Ballot> {
     }
 
     /// A number that orders ballots as they are ordered; the successor's is one more.
-    long canonical(int replicas) {
+    long toViewNumber(int replicas) {
         return seqno * replicas + proposerId;
     }
 

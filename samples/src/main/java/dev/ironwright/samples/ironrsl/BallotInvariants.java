@@ -12,7 +12,7 @@ public interface BallotInvariants {
     record MaxBallotISent1aMonotonic(Change<Replica> replica) implements StepInvariant {
         @Override
         public boolean holds() {
-            return ballot(replica.before()).isAtMost(ballot(replica.after()));
+            return proposerBallot(replica.before()).isAtMost(proposerBallot(replica.after()));
         }
     }
 
@@ -20,7 +20,7 @@ public interface BallotInvariants {
     record MaxBallotISent1aHasMeAsProposer(At<Replica> replica) implements Invariant {
         @Override
         public boolean holds() {
-            return ballot(replica.state()).proposerId() == replica.id().index();
+            return proposerBallot(replica.state()).proposerId() == replica.id().index();
         }
     }
 
@@ -59,7 +59,7 @@ public interface BallotInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            return reachedState2(primary, sent.message().bal());
+            return hasReachedPhase2(primary, sent.message().bal());
         }
     }
 
@@ -68,7 +68,7 @@ public interface BallotInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            return reachedState2(primary, sent.message().bal());
+            return hasReachedPhase2(primary, sent.message().bal());
         }
     }
 
@@ -78,7 +78,7 @@ public interface BallotInvariants {
         @Override
         public boolean holds() {
             return learner.state().learner().unexecutedLearnerState().isEmpty()
-                    || reachedState2(primary, learner.state().learner().maxBallotSeen());
+                    || hasReachedPhase2(primary, learner.state().learner().maxBallotSeen());
         }
     }
 
@@ -88,7 +88,7 @@ public interface BallotInvariants {
         @Override
         public boolean holds() {
             return executor.state().executor().nextOpToExecute().stream()
-                    .allMatch(next -> reachedState2(primary, next.bal()));
+                    .allMatch(next -> hasReachedPhase2(primary, next.bal()));
         }
     }
 
@@ -99,7 +99,7 @@ public interface BallotInvariants {
         public boolean holds() {
             var bal = acceptor.state().acceptor().maxBal();
             return bal.proposerId() != primary.id().index()
-                    || bal.isAtMost(ballot(primary.state()));
+                    || bal.isAtMost(proposerBallot(primary.state()));
         }
     }
 
@@ -108,7 +108,7 @@ public interface BallotInvariants {
         @Override
         public boolean holds() {
             return replica.state().proposer().received1bPackets().values().stream()
-                    .allMatch(promise -> promise.bal().equals(ballot(replica.state())));
+                    .allMatch(promise -> promise.bal().equals(proposerBallot(replica.state())));
         }
     }
 
@@ -148,17 +148,18 @@ public interface BallotInvariants {
         }
     }
 
-    private static Ballot ballot(Replica replica) {
+    private static Ballot proposerBallot(Replica replica) {
         return replica.proposer().maxBallotISent1a();
     }
 
     private static boolean hasSent1a(At<Replica> sender, Ballot bal) {
-        return bal.proposerId() == sender.id().index() && bal.isAtMost(ballot(sender.state()));
+        return bal.proposerId() == sender.id().index()
+                && bal.isAtMost(proposerBallot(sender.state()));
     }
 
     /// Returns whether the replica has finished phase 1 of `bal`, or is not its proposer.
-    private static boolean reachedState2(At<Replica> primary, Ballot bal) {
-        var ownBallot = ballot(primary.state());
+    private static boolean hasReachedPhase2(At<Replica> primary, Ballot bal) {
+        var ownBallot = proposerBallot(primary.state());
         return bal.proposerId() != primary.id().index()
                 || bal.isBefore(ownBallot)
                 || bal.equals(ownBallot)

@@ -16,11 +16,11 @@ public record Client(long seqno, Set<Long> answered) implements Copyable<Client>
         return new Client(0, Set.of());
     }
 
-    Client nextRequest() {
+    Client asking() {
         return with(Client::seqno, seqno + 1);
     }
 
-    Client receiveReply(long answer) {
-        return with(Client::answered, plus(answered, answer));
+    Client receiveReply(long replySeqno) {
+        return with(Client::answered, plus(answered, replySeqno));
     }
 }

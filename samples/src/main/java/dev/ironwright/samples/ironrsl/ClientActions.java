@@ -15,11 +15,11 @@ public interface ClientActions {
         public Outcome<Client> step(Client self, Local at) {
             long seqno = self.seqno() + 1;
             var request = bounds.parameters().application().request(at.index(), seqno);
-            var known =
+            var contactReplicas =
                     filter(
                             at.hosts(Replica.class),
                             replica -> bounds.isContact(replica.index(), seqno));
-            return to(self.nextRequest()).broadcast(known, new MessageRequest(seqno, request));
+            return to(self.asking()).broadcast(contactReplicas, new MessageRequest(seqno, request));
         }
     }
 

@@ -21,7 +21,7 @@ record Constants(int myIndex, List<HostId> replicas, Parameters parameters) {
     }
 
     /// Whether this ballot is led by this replica.
-    boolean leads(Ballot ballot) {
+    boolean isLeaderOf(Ballot ballot) {
         return ballot.proposerId() == myIndex;
     }
 }

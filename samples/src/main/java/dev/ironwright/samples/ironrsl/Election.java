@@ -47,7 +47,7 @@ public record Election(
     }
 
     /// Another replica suspects the view that this one is in.
-    Election suspectedBy(int replica) {
+    Election addSuspector(int replica) {
         return with(Election::currentViewSuspectors, plus(currentViewSuspectors, replica));
     }
 
@@ -55,24 +55,29 @@ public record Election(
     Election processHeartbeat(int sender, Heartbeat heartbeat, long clock, Parameters parameters) {
         if (currentView.isBefore(heartbeat.bal())) {
             var suspectors = heartbeat.suspicious() ? Set.of(sender) : Set.<Integer>of();
-            return entering(heartbeat.bal(), suspectors, clock, parameters);
+            return enterView(heartbeat.bal(), suspectors, clock, parameters);
         }
-        boolean suspects = heartbeat.suspicious() && heartbeat.bal().equals(currentView);
-        return suspects ? suspectedBy(sender) : this;
+        boolean senderSuspectsView = heartbeat.suspicious() && heartbeat.bal().equals(currentView);
+        return senderSuspectsView ? addSuspector(sender) : this;
     }
 
     /// The next view, which a quorum's suspicions lead to.
-    Election enteringNextView(int replicas, long clock, Parameters parameters) {
-        return entering(currentView.successor(replicas), Set.of(), clock, parameters);
+    Election enterNextView(int replicas, long clock, Parameters parameters) {
+        return enterView(currentView.successor(replicas), Set.of(), clock, parameters);
     }
 
     /// Returns the state after entering a view, which doubles the epoch length.
-    private Election entering(
+    private Election enterView(
             Ballot view, Set<Integer> suspectors, long clock, Parameters parameters) {
         long length = parameters.boundedSum(epochLength, epochLength);
         long end = parameters.boundedSum(clock, length);
         return new Election(
-                view, suspectors, end, length, List.of(), parameters.bounded(pendingRequests()));
+                view,
+                suspectors,
+                end,
+                length,
+                List.of(),
+                parameters.boundRequestSequence(pendingRequests()));
     }
 
     /// Starts an epoch with the baseline timeout, because no request is overdue.
@@ -85,20 +90,22 @@ public record Election(
     }
 
     /// Suspects the view, because a request is overdue.
-    Election suspecting(int myIndex, long clock, Parameters parameters) {
-        return suspectedBy(myIndex)
+    Election suspectCurrentView(int myIndex, long clock, Parameters parameters) {
+        return addSuspector(myIndex)
                 .with(Election::epochEndTime, parameters.boundedSum(clock, epochLength))
                 .with(Election::requestsReceivedThisEpoch, List.of())
-                .with(Election::requestsReceivedPrevEpochs, parameters.bounded(pendingRequests()));
+                .with(
+                        Election::requestsReceivedPrevEpochs,
+                        parameters.boundRequestSequence(pendingRequests()));
     }
 
     boolean hasReceived(Request request) {
-        return isAmong(requestsReceivedPrevEpochs, request)
-                || isAmong(requestsReceivedThisEpoch, request);
+        return containsRequest(requestsReceivedPrevEpochs, request)
+                || containsRequest(requestsReceivedThisEpoch, request);
     }
 
     /// Returns whether any request matches `wanted`. A loop is twice as fast as a stream here.
-    private static boolean isAmong(List<Request> requests, Request wanted) {
+    private static boolean containsRequest(List<Request> requests, Request wanted) {
         for (var request : requests) {
             if (request.matches(wanted)) return true;
         }
@@ -118,35 +125,38 @@ public record Election(
 
     /// Drops the pending requests that a transferred state has already executed.
     Election reflectTransferredState(Executor executor) {
-        var executed =
+        var executedRequests =
                 filter(
                         pendingRequests(),
                         each -> executor.cachedReply(each.client(), each.seqno()).isPresent());
-        return reflectExecutedRequestBatch(new RequestBatch(executed));
+        return reflectExecutedRequestBatch(new RequestBatch(executedRequests));
     }
 
     Election reflectReceivedRequest(Request request, Parameters parameters) {
         if (hasReceived(request)) return this;
         var next = append(requestsReceivedThisEpoch, request);
-        return with(Election::requestsReceivedThisEpoch, parameters.bounded(next));
+        return with(Election::requestsReceivedThisEpoch, parameters.boundRequestSequence(next));
     }
 
     Election reflectExecutedRequestBatch(RequestBatch batch) {
         if (requestsReceivedThisEpoch.isEmpty() && requestsReceivedPrevEpochs.isEmpty()) {
             return this;
         }
-        var executed = new HashMap<HostId, Long>();
-        batch.requests().forEach(each -> executed.merge(each.client(), each.seqno(), Math::max));
+        var executedSeqnos = new HashMap<HostId, Long>();
+        batch.requests()
+                .forEach(each -> executedSeqnos.merge(each.client(), each.seqno(), Math::max));
         return with(
                         Election::requestsReceivedThisEpoch,
-                        without(requestsReceivedThisEpoch, executed))
+                        withoutExecuted(requestsReceivedThisEpoch, executedSeqnos))
                 .with(
                         Election::requestsReceivedPrevEpochs,
-                        without(requestsReceivedPrevEpochs, executed));
+                        withoutExecuted(requestsReceivedPrevEpochs, executedSeqnos));
     }
 
-    /// Drops executed requests. `executed` holds each client's last executed sequence number.
-    private static List<Request> without(List<Request> requests, Map<HostId, Long> executed) {
-        return filter(requests, each -> each.seqno() > executed.getOrDefault(each.client(), -1L));
+    /// Drops executed requests. `executedSeqnos` holds each client's last executed sequence number.
+    private static List<Request> withoutExecuted(
+            List<Request> requests, Map<HostId, Long> executedSeqnos) {
+        return filter(
+                requests, each -> each.seqno() > executedSeqnos.getOrDefault(each.client(), -1L));
     }
 }

@@ -30,11 +30,11 @@ public interface ElectionInvariants {
         public boolean holds() {
             var before = replica.before().election();
             var after = replica.after().election();
-            long doubled =
+            long doubledEpochLength =
                     bounds.parameters().boundedSum(before.epochLength(), before.epochLength());
             return after.currentView().equals(before.currentView())
                     ? after.epochLength() <= before.epochLength()
-                    : after.epochLength() == doubled;
+                    : after.epochLength() == doubledEpochLength;
         }
     }
 
@@ -45,15 +45,15 @@ public interface ElectionInvariants {
         public boolean holds() {
             var before = replica.before().election();
             var after = replica.after().election();
-            boolean hasNoOldRequests = before.requestsReceivedPrevEpochs().isEmpty();
-            if (hasNoOldRequests && isOver(before, after)) {
+            boolean hasNoOverdueRequests = before.requestsReceivedPrevEpochs().isEmpty();
+            if (hasNoOverdueRequests && hasEpochEnded(before, after)) {
                 return after.epochLength() == bounds.parameters().baselineViewTimeoutPeriod();
             }
-            return hasNoOldRequests || after.epochLength() >= before.epochLength();
+            return hasNoOverdueRequests || after.epochLength() >= before.epochLength();
         }
 
         /// Returns whether a timeout period (epoch) ended in this step without a view change.
-        private static boolean isOver(Election before, Election after) {
+        private static boolean hasEpochEnded(Election before, Election after) {
             return after.currentView().equals(before.currentView())
                     && (after.epochEndTime() != before.epochEndTime()
                             || after.requestsReceivedPrevEpochs().size()

@@ -36,7 +36,7 @@ public interface ExecutionInvariants {
         @Override
         public boolean holds() {
             var learner = replica.state().learner();
-            return learner.tuple(opn).stream()
+            return learner.learnerTupleAt(opn).stream()
                     .allMatch(tuple -> {
                         var value = tuple.candidateLearnedValue();
                         var vote = new Message2b(learner.maxBallotSeen(), opn, value);
@@ -88,8 +88,8 @@ public interface ExecutionInvariants {
             At<Replica> replica, Packets<Message2b> votes, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            var chosen = QuorumOf2bs.maximalSequence(votes, bounds.quorum());
-            return replica.state().executor().opsComplete() <= chosen.size();
+            var chosenBatches = QuorumOf2bs.chosenBatchPrefix(votes, bounds.quorum());
+            return replica.state().executor().opsComplete() <= chosenBatches.size();
         }
     }
 
@@ -100,7 +100,7 @@ public interface ExecutionInvariants {
         @Override
         public boolean holds() {
             var executor = replica.state().executor();
-            return isValid(executor.app(), executor.opsComplete(), votes, bounds);
+            return matchesChosenBatches(executor.app(), executor.opsComplete(), votes, bounds);
         }
     }
 
@@ -111,7 +111,8 @@ public interface ExecutionInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            return isValid(supply.message().app(), supply.message().opn(), votes, bounds);
+            return matchesChosenBatches(
+                    supply.message().app(), supply.message().opn(), votes, bounds);
         }
     }
 
@@ -136,20 +137,22 @@ public interface ExecutionInvariants {
     }
 
     private static boolean wasChosen(
-            Packets<Message2b> votes, long opn, Ballot latest, Bounds bounds) {
-        return QuorumOf2bs.first(votes, bounds.quorum(), opn)
-                .filter(quorum -> quorum.vote().bal().isAtMost(latest))
+            Packets<Message2b> votes, long opn, Ballot maxBallot, Bounds bounds) {
+        return QuorumOf2bs.earliestQuorum(votes, bounds.quorum(), opn)
+                .filter(quorum -> quorum.vote().bal().isAtMost(maxBallot))
                 .isPresent();
     }
 
-    private static boolean isValid(
+    private static boolean matchesChosenBatches(
             Application.State app, long opsComplete, Packets<Message2b> votes, Bounds bounds) {
-        var chosen = QuorumOf2bs.maximalSequence(votes, bounds.quorum());
-        return opsComplete <= chosen.size()
-                && app.equals(executed(chosen.subList(0, Math.toIntExact(opsComplete)), bounds));
+        var chosenBatches = QuorumOf2bs.chosenBatchPrefix(votes, bounds.quorum());
+        return opsComplete <= chosenBatches.size()
+                && app.equals(
+                        stateAfterBatches(
+                                chosenBatches.subList(0, Math.toIntExact(opsComplete)), bounds));
     }
 
-    private static Application.State executed(List<RequestBatch> batches, Bounds bounds) {
+    private static Application.State stateAfterBatches(List<RequestBatch> batches, Bounds bounds) {
         var app = bounds.parameters().initialState();
         for (var batch : batches) {
             for (var request : batch.requests()) {

@@ -40,15 +40,15 @@ public record Executor(
         return opsComplete < opn || opsComplete == opn && nextOpToExecute.isEmpty();
     }
 
-    Executor getDecision(RequestBatch batch, Ballot ballot) {
+    Executor recordDecision(RequestBatch batch, Ballot ballot) {
         return with(
                 Executor::nextOpToExecute, Optional.of(new OutstandingOperation(batch, ballot)));
     }
 
     /// Executes the requests of a decided batch in order.
     Executed execute(OutstandingOperation next) {
-        var result = run(app, next.v());
-        var bal = Ballot.later(maxBalReflected, next.bal());
+        var result = applyBatch(app, next.v());
+        var bal = Ballot.max(maxBalReflected, next.bal());
         var after =
                 new Executor(result.state(), opsComplete + 1, bal, Optional.empty(), replyCache);
         return new Executed(after, next.v(), result.replies());
@@ -56,13 +56,13 @@ public record Executor(
 
     /// Applies a batch to a state, as a single machine would.
     @Opaque
-    static BatchResult run(Application.State app, RequestBatch batch) {
+    static BatchResult applyBatch(Application.State app, RequestBatch batch) {
         var state = app;
         var replies = new ArrayList<Reply>();
         for (var request : batch.requests()) {
-            var answered = state.answer(request);
-            state = answered.state();
-            replies.add(answered.reply());
+            var stateAndReply = state.answer(request);
+            state = stateAndReply.state();
+            replies.add(stateAndReply.reply());
         }
         return new BatchResult(state, replies);
     }

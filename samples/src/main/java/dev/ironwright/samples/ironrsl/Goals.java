@@ -27,7 +27,7 @@ public interface Goals {
     }
 
     /// Two requests are executed as one batch.
-    @When("batches")
+    @When("canBatchRequests")
     record BatchOfTwoIsDecided(At<Replica> replica) implements Reachable {
         @Override
         public boolean holds() {
@@ -37,7 +37,7 @@ public interface Goals {
     }
 
     /// A leader is delaying a request in order to fill a batch.
-    @When("batches")
+    @When("canBatchRequests")
     record BatchTimerRuns(At<Replica> replica) implements Reachable {
         @Override
         public boolean holds() {
@@ -46,7 +46,7 @@ public interface Goals {
     }
 
     /// An acceptor has truncated its log to the slot that a quorum has reached.
-    @When("truncates")
+    @When("canTruncateLog")
     record LogIsTruncatedByCheckpoints(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -59,7 +59,7 @@ public interface Goals {
     }
 
     /// After a truncation the leader proposes for a slot that did not fit into the log before.
-    @When("movesWindow")
+    @When("canAdvanceLogWindow")
     record WindowMoves(Packet<Message2a> proposal, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -68,7 +68,7 @@ public interface Goals {
     }
 
     /// A leader has queued requests but no free log slot.
-    @When("fillsLog")
+    @When("canFillLog")
     record LogIsFull(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -82,7 +82,7 @@ public interface Goals {
     }
 
     /// A replica suspects the view, and no quorum does.
-    @When("timesOut")
+    @When("canViewTimeOut")
     record SuspicionWithoutQuorum(At<Replica> replica) implements Reachable {
         @Override
         public boolean holds() {
@@ -91,7 +91,7 @@ public interface Goals {
     }
 
     /// Replica 1 leads, in phase 2.
-    @When("changesViews")
+    @When("canChangeViews")
     record ReplicaOneLeads(At<Replica> replica) implements Reachable {
         @Override
         public boolean holds() {
@@ -101,7 +101,7 @@ public interface Goals {
     }
 
     /// Two replicas lead at once, each in the view that it knows.
-    @When("changesViews")
+    @When("canChangeViews")
     record TwoLeadersAtOnce(At<Replica> one, At<Replica> other) implements Reachable {
         @Override
         public boolean holds() {
@@ -112,7 +112,7 @@ public interface Goals {
     }
 
     /// A new leader proposes the same batch for a slot as an earlier leader did.
-    @When("changesViews")
+    @When("canChangeViews")
     record VoteIsCarriedOver(Packet<Message2a> older, Packet<Message2a> newer)
             implements Reachable {
         @Override
@@ -125,7 +125,7 @@ public interface Goals {
     }
 
     /// A view change has doubled the view timeout.
-    @When("changesViews")
+    @When("canChangeViews")
     record TimeoutDoubles(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -135,7 +135,7 @@ public interface Goals {
     }
 
     /// The view timeout has returned to its baseline after a view change.
-    @When("changesViews")
+    @When("canChangeViews")
     record TimeoutIsReset(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -146,7 +146,7 @@ public interface Goals {
     }
 
     /// A leader fills a gap in the log with a no-op.
-    @When("leavesGaps")
+    @When("canLeaveLogGaps")
     record GapIsFilledByNoOp(Packet<Message2a> proposal) implements Reachable {
         @Override
         public boolean holds() {
@@ -155,7 +155,7 @@ public interface Goals {
     }
 
     /// A lagging replica has caught up by state transfer instead of executing requests.
-    @When("transfersState")
+    @When("canTransferState")
     record StateIsTransferred(Packet<AppStateSupply> supply, At<Replica> replica)
             implements Reachable {
         @Override
@@ -188,7 +188,7 @@ public interface Goals {
     }
 
     /// A request is executed twice, which the specification allows.
-    @When("executesTwice")
+    @When("canExecuteTwice")
     record RequestIsExecutedTwice(At<Replica> replica, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 @KeyValueService(when = "application=key_value", transactions = true)
 @Replicated(Replacement.class)
 @CompatibleCode(
-        current = "1a40079c17ae986d",
+        current = "43b9630b0688b121",
         earlier = {"e7d63a37603bcf96", "d0a7c612e958c472", "9b0c7d777f7940d6", "6959f680a9ab3da5"})
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
@@ -100,17 +100,17 @@ public final class IronRsl
         }
 
         /// True of the last view that is explored.
-        boolean isLast(Ballot view) {
-            return view.canonical(replicas) >= replicas + viewChanges;
+        boolean isLastExploredView(Ballot view) {
+            return view.toViewNumber(replicas) >= replicas + viewChanges;
         }
 
         /// True of a leader that has proposed for all slots that are explored.
-        boolean hasProposedAll(Replica leader) {
+        boolean hasReachedSlotLimit(Replica leader) {
             return leader.proposer().nextOperationNumberToPropose() >= slots;
         }
 
         /// True when a replica's heartbeat changes nothing wherever it arrives, and is not explored.
-        boolean isIdle(Replica replica) {
+        boolean isHeartbeatRedundant(Replica replica) {
             return !idleHeartbeats
                     && replica.heartbeat(replica.index())
                             .equals(new Heartbeat(new Ballot(1, 0), false, 0));
@@ -128,13 +128,14 @@ public final class IronRsl
         }
 
         /// Returns whether the bounds exclude this scheduler action at the replica.
-        boolean excludes(int action, Replica self) {
+        boolean excludesAction(int action, Replica self) {
             return switch (action) {
-                case SchedulerActions.NOMINATE -> hasProposedAll(self);
+                case SchedulerActions.NOMINATE -> hasReachedSlotLimit(self);
                 case SchedulerActions.VIEW_TIMEOUT -> !timeouts.contains(self.index());
-                case SchedulerActions.VIEW_SUSPICIONS -> isLast(self.election().currentView());
+                case SchedulerActions.VIEW_SUSPICIONS ->
+                        isLastExploredView(self.election().currentView());
                 case SchedulerActions.HEARTBEAT ->
-                        !heartbeats.contains(self.index()) || isIdle(self);
+                        !heartbeats.contains(self.index()) || isHeartbeatRedundant(self);
                 default -> false;
             };
         }
@@ -161,38 +162,38 @@ public final class IronRsl
             return clients * requests > 0;
         }
 
-        boolean batches() {
+        boolean canBatchRequests() {
             return parameters.maxBatchSize() > 1 && clients * requests > 1;
         }
 
-        boolean fillsLog() {
-            return !batches() && clients * requests > parameters.maxLogLength();
+        boolean canFillLog() {
+            return !canBatchRequests() && clients * requests > parameters.maxLogLength();
         }
 
-        boolean truncates() {
+        boolean canTruncateLog() {
             return hasRequests() && heartbeats.size() >= quorum();
         }
 
-        boolean movesWindow() {
-            return truncates() && fillsLog();
+        boolean canAdvanceLogWindow() {
+            return canTruncateLog() && canFillLog();
         }
 
-        boolean timesOut() {
+        boolean canViewTimeOut() {
             return hasRequests() && !timeouts.isEmpty();
         }
 
-        boolean changesViews() {
-            return timesOut() && viewChanges > 0;
+        boolean canChangeViews() {
+            return canViewTimeOut() && viewChanges > 0;
         }
 
-        boolean leavesGaps() {
-            return changesViews()
+        boolean canLeaveLogGaps() {
+            return canChangeViews()
                     && parameters.maxLogLength() > 1
                     && parameters.maxIntegerVal() > 2;
         }
 
-        boolean transfersState() {
-            return (changesViews() || parameters.catchesUp()) && truncates() && replicas > 2;
+        boolean canTransferState() {
+            return (canChangeViews() || parameters.catchesUp()) && canTruncateLog() && replicas > 2;
         }
 
         /// True when every request must eventually receive a reply.
@@ -201,7 +202,7 @@ public final class IronRsl
         }
 
         /// True when the first of three replicas has stopped, and one other learns what is decided.
-        boolean replacesTheLeader() {
+        boolean checksLeaderFailover() {
             return checksLiveness()
                     && replicas == 3
                     && stopped.equals(List.of(0))
@@ -219,8 +220,8 @@ public final class IronRsl
                     : Math.toIntExact(parameters.maxIntegerVal() * parameters.maxBatchSize());
         }
 
-        boolean executesTwice() {
-            return changesViews()
+        boolean canExecuteTwice() {
+            return canChangeViews()
                     && parameters.application() == Application.COUNTER
                     && parameters.rememberedClients() == 0;
         }
@@ -240,11 +241,11 @@ public final class IronRsl
                         .boundingSessions()
                         .ghost(Observer.of(bounds))
                         .over(Network.UNORDERED_DUPLICATING);
-        var withFairness = bounds.fair() ? withLivenessAssumptions(setup) : setup;
+        var configuredSetup = bounds.fair() ? withLivenessAssumptions(setup) : setup;
         // Key-value requests and histories identify a client by its number.
         return bounds.parameters().application() == Application.KEY_VALUE || bounds.recordsHistory()
-                ? withFairness
-                : withFairness.symmetric(Client.class);
+                ? configuredSetup
+                : configuredSetup.symmetric(Client.class);
     }
 
     /// Adds fairness and assumptions. Paxos is live only if view changes eventually stop.

@@ -66,7 +66,7 @@ interface IronRslLemmas {
     }
 
     /// Returns true if the promise reports this vote or a later one, unless it need not.
-    private static boolean covers(Message1b promise, Message2b vote) {
+    private static boolean accountsForVote(Message1b promise, Message2b vote) {
         return promise.bal().isAtMost(vote.bal())
                 || vote.opn() < promise.logTruncationPoint()
                 || promise.votes().containsKey(vote.opn())
@@ -85,7 +85,7 @@ interface IronRslLemmas {
     }
 
     /// Counts the replicas that have cast such a vote in the ballot, or can still vote in it.
-    private static long possibleVoters(
+    private static long countPossibleVoters(
             Ballot ballot,
             Predicate<Message2b> kind,
             Hosts<Replica> replicas,
@@ -99,7 +99,7 @@ interface IronRslLemmas {
                 .count();
     }
 
-    private static boolean opposes(Message2b vote, long opn, RequestBatch batch) {
+    private static boolean isVoteForOtherBatch(Message2b vote, long opn, RequestBatch batch) {
         return vote.opn() == opn && !vote.val().equals(batch);
     }
 
@@ -179,7 +179,7 @@ interface IronRslLemmas {
         @Override
         public boolean holds() {
             return !promise.source().equals(vote.source())
-                    || covers(promise.message(), vote.message());
+                    || accountsForVote(promise.message(), vote.message());
         }
     }
 
@@ -198,8 +198,9 @@ interface IronRslLemmas {
                                                     replicas.state(it.getKey()).acceptor().maxBal())
                                     && votes.stream()
                                             .filter(vote -> vote.source().equals(it.getKey()))
-                                            .allMatch(
-                                                    vote -> covers(it.getValue(), vote.message())));
+                                            .allMatch(vote ->
+                                                    accountsForVote(
+                                                            it.getValue(), vote.message())));
         }
     }
 
@@ -229,7 +230,8 @@ interface IronRslLemmas {
                     || reportedVotes(self).anyMatch(_ -> true)
                     || ballotsBefore(self.maxBallotISent1a(), replicas)
                             .allMatch(ballot ->
-                                    possibleVoters(ballot, it -> it.opn() == opn, replicas, votes)
+                                    countPossibleVoters(
+                                                    ballot, it -> it.opn() == opn, replicas, votes)
                                             < bounds.quorum());
         }
     }
@@ -249,7 +251,7 @@ interface IronRslLemmas {
             return reportedVotes(self)
                     .noneMatch(vote ->
                             vote.maxValueBal().equals(other.message().bal())
-                                    && opposes(
+                                    && isVoteForOtherBatch(
                                             other.message(),
                                             self.nextOperationNumberToPropose(),
                                             vote.maxVal()));
@@ -278,10 +280,10 @@ interface IronRslLemmas {
                                                     !ballot.isBefore(newest.maxValueBal()))
                                             .allMatch(ballot ->
                                                     bounds.quorum()
-                                                            > possibleVoters(
+                                                            > countPossibleVoters(
                                                                     ballot,
                                                                     it ->
-                                                                            opposes(
+                                                                            isVoteForOtherBatch(
                                                                                     it,
                                                                                     opn,
                                                                                     newest
@@ -310,9 +312,11 @@ interface IronRslLemmas {
             return ballotsBefore(proposal.bal(), replicas)
                     .allMatch(ballot ->
                             bounds.quorum()
-                                    > possibleVoters(
+                                    > countPossibleVoters(
                                             ballot,
-                                            it -> opposes(it, proposal.opn(), proposal.val()),
+                                            it ->
+                                                    isVoteForOtherBatch(
+                                                            it, proposal.opn(), proposal.val()),
                                             replicas,
                                             votes));
         }

@@ -40,13 +40,13 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
         return new Learner(new Ballot(0, 0), Map.of());
     }
 
-    Optional<LearnerTuple> tuple(long opn) {
+    Optional<LearnerTuple> learnerTupleAt(long opn) {
         return Optional.ofNullable(unexecutedLearnerState.get(opn));
     }
 
     boolean hasVote(HostId sender, Message2b vote) {
         return vote.bal().equals(maxBallotSeen)
-                && tuple(vote.opn())
+                && learnerTupleAt(vote.opn())
                         .filter(it -> it.received2bMessageSenders().contains(sender))
                         .isPresent();
     }
@@ -66,19 +66,19 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
     }
 
     Learner forgetOperationsBefore(long opn) {
-        return new Learner(maxBallotSeen, Persistent.from(opn, unexecutedLearnerState));
+        return new Learner(maxBallotSeen, Persistent.entriesFrom(opn, unexecutedLearnerState));
     }
 
     /// Limits the size of the batches before `opn` by dropping the oldest, which a state transfer
     /// then replaces. 0 means no limit.
-    Learner limitedBefore(long opn, long maxBytes) {
+    Learner limitBytesBefore(long opn, long maxBytes) {
         if (maxBytes == 0) return this;
-        return oldestToKeep(opn, maxBytes).map(this::forgetOperationsBefore).orElse(this);
+        return oldestSlotToKeep(opn, maxBytes).map(this::forgetOperationsBefore).orElse(this);
     }
 
     /// Returns the newest slot at which the batches before `opn` exceed the limit.
     @Opaque
-    private Optional<Long> oldestToKeep(long opn, long maxBytes) {
+    private Optional<Long> oldestSlotToKeep(long opn, long maxBytes) {
         long total = 0;
         for (var slot : Persistent.copyOf(unexecutedLearnerState).descendingMap().entrySet()) {
             if (slot.getKey() < opn) total += slot.getValue().candidateLearnedValue().bytes();

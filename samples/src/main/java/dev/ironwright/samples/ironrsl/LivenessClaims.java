@@ -24,7 +24,7 @@ interface LivenessClaims {
 
     /// A step-by-step liveness argument for a crashed first leader: the other replicas suspect
     /// it and change views, and the new leader decides, executes and replies to the request.
-    @When("replacesTheLeader")
+    @When("checksLeaderFailover")
     record AnsweredByTheNextLeader(
             At<Client> client, Hosts<Replica> replicas, Packets<RslMessage> sent, Bounds bounds)
             implements Chain {

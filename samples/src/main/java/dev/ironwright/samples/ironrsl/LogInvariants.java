@@ -84,9 +84,9 @@ public interface LogInvariants {
         @Override
         public boolean holds() {
             long point = acceptor.state().acceptor().logTruncationPoint();
-            long behind =
+            long laggingCount =
                     replicas.states().filter(it -> it.executor().opsComplete() < point).count();
-            return behind < bounds.quorum();
+            return laggingCount < bounds.quorum();
         }
     }
 
@@ -108,7 +108,7 @@ public interface LogInvariants {
         @Override
         public boolean holds() {
             var acceptor = replica.state().acceptor();
-            return withinRange(acceptor.votes(), acceptor.logTruncationPoint(), bounds);
+            return areWithinLogWindow(acceptor.votes(), acceptor.logTruncationPoint(), bounds);
         }
     }
 
@@ -118,7 +118,7 @@ public interface LogInvariants {
         @Override
         public boolean holds() {
             var message = promise.message();
-            return withinRange(message.votes(), message.logTruncationPoint(), bounds);
+            return areWithinLogWindow(message.votes(), message.logTruncationPoint(), bounds);
         }
     }
 
@@ -128,11 +128,12 @@ public interface LogInvariants {
         @Override
         public boolean holds() {
             return replica.state().proposer().received1bPackets().values().stream()
-                    .allMatch(it -> withinRange(it.votes(), it.logTruncationPoint(), bounds));
+                    .allMatch(
+                            it -> areWithinLogWindow(it.votes(), it.logTruncationPoint(), bounds));
         }
     }
 
-    private static boolean withinRange(Map<Long, Vote> votes, long begin, Bounds bounds) {
+    private static boolean areWithinLogWindow(Map<Long, Vote> votes, long begin, Bounds bounds) {
         return votes.keySet().stream()
                 .allMatch(opn -> begin <= opn && opn < begin + bounds.parameters().maxLogLength());
     }

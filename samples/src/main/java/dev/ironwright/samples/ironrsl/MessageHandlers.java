@@ -15,14 +15,14 @@ public interface MessageHandlers {
     record ReplyFromCache(Parameters parameters) implements Receive<Replica, MessageRequest> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<MessageRequest> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in));
+            return parameters.runIfScheduled(PROCESS_PACKET, self, () -> processPacket(self, in));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<MessageRequest> in) {
-            var cached = self.executor().cachedReply(in.source(), in.message().seqno());
-            if (cached.isEmpty()) return skip("the reply is not cached");
+        private Outcome<Replica> processPacket(Replica self, Packet<MessageRequest> in) {
+            var cachedReply = self.executor().cachedReply(in.source(), in.message().seqno());
+            if (cachedReply.isEmpty()) return skip("the reply is not cached");
             var retry = new Request(in.source(), in.message().seqno(), in.message().request());
-            var reply = self.executor().app().replyToRetry(retry, cached.get());
+            var reply = self.executor().app().replyToRetry(retry, cachedReply.get());
             return to(self).send(reply.client(), new MessageReply(reply.seqno(), reply.reply()));
         }
     }
@@ -31,21 +31,25 @@ public interface MessageHandlers {
     record ProcessRequest(Parameters parameters) implements Receive<Replica, MessageRequest> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<MessageRequest> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in));
+            return parameters.runIfScheduled(PROCESS_PACKET, self, () -> processPacket(self, in));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<MessageRequest> in) {
+        private Outcome<Replica> processPacket(Replica self, Packet<MessageRequest> in) {
             var message = in.message();
             var request =
-                    new Request(in.source(), message.seqno(), parameters.logged(message.request()));
+                    new Request(
+                            in.source(),
+                            message.seqno(),
+                            parameters.toLoggedRequest(message.request()));
             if (message.request().length() > parameters.maxRequestSize()) {
                 return skip("the request is too large");
             }
-            if (!self.election().hasRoomFor(request, parameters)) return skip("the queue is full");
+            if (!self.election().hasRoomFor(request, parameters))
+                return skip("the request queue is full");
             var before = self.proposer();
             var next = before.processRequest(request, parameters);
-            boolean queued = next.requestQueue().size() > before.requestQueue().size();
-            if (!queued && next.equals(before)) return skip("is a duplicate request");
+            boolean wasQueued = next.requestQueue().size() > before.requestQueue().size();
+            if (!wasQueued && next.equals(before)) return skip("already has this request");
             return to(self.with(Replica::proposer, next));
         }
     }
@@ -54,17 +58,18 @@ public interface MessageHandlers {
     record Process1a(Parameters parameters) implements Receive<Replica, Message1a> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Message1a> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in, at));
+            return parameters.runIfScheduled(
+                    PROCESS_PACKET, self, () -> processPacket(self, in, at));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<Message1a> in, Local at) {
+        private Outcome<Replica> processPacket(Replica self, Packet<Message1a> in, Local at) {
             var c = Constants.of(at, parameters);
             var acceptor = self.acceptor();
             var bal = in.message().bal();
-            if (!c.isReplica(in.source())) return skip("is not from a replica");
+            if (!c.isReplica(in.source())) return skip("the sender is not a replica");
             if (!acceptor.maxBal().isBefore(bal)) return skip("the ballot is not newer");
             long point = acceptor.logTruncationPoint();
-            return to(self.with(Replica::acceptor, acceptor.promising(bal)))
+            return to(self.with(Replica::acceptor, acceptor.withPromise(bal)))
                     .send(in.source(), new Message1b(bal, point, acceptor.votes()));
         }
     }
@@ -73,15 +78,17 @@ public interface MessageHandlers {
     record Process1b(Parameters parameters) implements Receive<Replica, Message1b> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Message1b> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in, at));
+            return parameters.runIfScheduled(
+                    PROCESS_PACKET, self, () -> processPacket(self, in, at));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<Message1b> in, Local at) {
+        private Outcome<Replica> processPacket(Replica self, Packet<Message1b> in, Local at) {
             var c = Constants.of(at, parameters);
             var proposer = self.proposer();
             var promise = in.message();
-            if (!c.isReplica(in.source())) return skip("is not from a replica");
-            if (!promise.bal().equals(proposer.maxBallotISent1a())) return skip("is stale");
+            if (!c.isReplica(in.source())) return skip("the sender is not a replica");
+            if (!promise.bal().equals(proposer.maxBallotISent1a()))
+                return skip("the ballot is stale");
             if (proposer.currentState() != Phase.PHASE_1) return skip("is not in phase 1");
             if (proposer.received1bPackets().containsKey(in.source())) {
                 return skip("already has this promise");
@@ -98,14 +105,15 @@ public interface MessageHandlers {
             implements Receive<Replica, StartingPhase2> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<StartingPhase2> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in, at));
+            return parameters.runIfScheduled(
+                    PROCESS_PACKET, self, () -> processPacket(self, in, at));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<StartingPhase2> in, Local at) {
+        private Outcome<Replica> processPacket(Replica self, Packet<StartingPhase2> in, Local at) {
             var c = Constants.of(at, parameters);
             long point = in.message().logTruncationPoint();
-            if (!c.isReplica(in.source())) return skip("is not from a replica");
-            if (point <= self.executor().opsComplete()) return skip("is not behind");
+            if (!c.isReplica(in.source())) return skip("the sender is not a replica");
+            if (point <= self.executor().opsComplete()) return skip("needs no state transfer");
             return to(self).broadcast(c.replicas(), new AppStateRequest(in.message().bal(), point));
         }
     }
@@ -114,19 +122,21 @@ public interface MessageHandlers {
     record Process2a(Parameters parameters) implements Receive<Replica, Message2a> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Message2a> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in, at));
+            return parameters.runIfScheduled(
+                    PROCESS_PACKET, self, () -> processPacket(self, in, at));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<Message2a> in, Local at) {
+        private Outcome<Replica> processPacket(Replica self, Packet<Message2a> in, Local at) {
             var c = Constants.of(at, parameters);
             var proposal = in.message();
             var vote = new Message2b(proposal.bal(), proposal.opn(), proposal.val());
-            if (!c.isReplica(in.source())) return skip("is not from a replica");
+            if (!c.isReplica(in.source())) return skip("the sender is not a replica");
             if (!self.acceptor().maxBal().isAtMost(proposal.bal())) {
                 return skip("has promised a newer ballot");
             }
-            if (proposal.opn() > parameters.maxIntegerVal()) return skip("there is no such slot");
-            var acceptor = self.acceptor().voting(proposal, parameters.maxLogLength());
+            if (proposal.opn() > parameters.maxIntegerVal())
+                return skip("the slot is out of range");
+            var acceptor = self.acceptor().castVote(proposal, parameters.maxLogLength());
             return to(self.with(Replica::acceptor, acceptor)).broadcast(c.replicas(), vote);
         }
     }
@@ -135,17 +145,18 @@ public interface MessageHandlers {
     record Process2b(Parameters parameters) implements Receive<Replica, Message2b> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Message2b> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in, at));
+            return parameters.runIfScheduled(
+                    PROCESS_PACKET, self, () -> processPacket(self, in, at));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<Message2b> in, Local at) {
+        private Outcome<Replica> processPacket(Replica self, Packet<Message2b> in, Local at) {
             var c = Constants.of(at, parameters);
             var learner = self.learner();
             var vote = in.message();
             if (!self.executor().wantsVotesFor(vote.opn()))
                 return skip("the slot is already decided");
-            if (!c.isReplica(in.source())) return skip("is not from a replica");
-            if (vote.bal().isBefore(learner.maxBallotSeen())) return skip("is stale");
+            if (!c.isReplica(in.source())) return skip("the sender is not a replica");
+            if (vote.bal().isBefore(learner.maxBallotSeen())) return skip("the ballot is stale");
             if (learner.hasVote(in.source(), vote)) return skip("already has this vote");
             return to(self.with(Replica::learner, learner.process2b(in.source(), vote)));
         }
@@ -156,18 +167,19 @@ public interface MessageHandlers {
             implements Receive<Replica, AppStateRequest> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<AppStateRequest> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in, at));
+            return parameters.runIfScheduled(
+                    PROCESS_PACKET, self, () -> processPacket(self, in, at));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<AppStateRequest> in, Local at) {
+        private Outcome<Replica> processPacket(Replica self, Packet<AppStateRequest> in, Local at) {
             var c = Constants.of(at, parameters);
             var executor = self.executor();
             var request = in.message();
-            if (!c.isReplica(in.source())) return skip("is not from a replica");
+            if (!c.isReplica(in.source())) return skip("the sender is not a replica");
             if (!executor.maxBalReflected().isAtMost(request.bal())) {
                 return skip("has executed in a newer ballot");
             }
-            if (executor.opsComplete() < request.opn()) return skip("has not executed that slot");
+            if (executor.opsComplete() < request.opn()) return skip("is behind the requested slot");
             return to(self).send(
                             in.source(),
                             new AppStateSupply(
@@ -182,12 +194,13 @@ public interface MessageHandlers {
             implements Receive<Replica, AppStateSupply> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<AppStateSupply> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in, at));
+            return parameters.runIfScheduled(
+                    PROCESS_PACKET, self, () -> processPacket(self, in, at));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<AppStateSupply> in, Local at) {
+        private Outcome<Replica> processPacket(Replica self, Packet<AppStateSupply> in, Local at) {
             var c = Constants.of(at, parameters);
-            if (!c.isReplica(in.source())) return skip("is not from a replica");
+            if (!c.isReplica(in.source())) return skip("the sender is not a replica");
             if (in.message().opn() <= self.executor().opsComplete()) return skip("is up to date");
             var next = self.installState(in.message());
             if (!parameters.catchesUpQuietly()) return to(next);
@@ -201,18 +214,19 @@ public interface MessageHandlers {
             implements Receive<Replica, Heartbeat> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Heartbeat> in, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> process(self, in, at));
+            return parameters.runIfScheduled(
+                    PROCESS_PACKET, self, () -> processPacket(self, in, at));
         }
 
-        private Outcome<Replica> process(Replica self, Packet<Heartbeat> in, Local at) {
+        private Outcome<Replica> processPacket(Replica self, Packet<Heartbeat> in, Local at) {
             var c = Constants.of(at, parameters);
-            if (!c.isReplica(in.source())) return skip("is not from a replica");
+            if (!c.isReplica(in.source())) return skip("the sender is not a replica");
             int sender = in.source().index();
             var next = self.processHeartbeat(sender, in.message(), clock, parameters);
             if (self.needsStateTransfer(
                             in.message(), parameters.catchesUpWithVotes() ? c.quorum() : 1)
-                    && parameters.asksForState(sender, c.replicas().size(), clock)) {
-                var ballot = Ballot.later(in.message().bal(), self.learner().maxBallotSeen());
+                    && parameters.shouldRequestState(sender, c.replicas().size(), clock)) {
+                var ballot = Ballot.max(in.message().bal(), self.learner().maxBallotSeen());
                 var request = new AppStateRequest(ballot, in.message().opnCkpt());
                 // With a short pause, the delays below would suppress all heartbeats.
                 boolean hasShortPause = parameters.catchUpPause() < 4 * c.replicas().size();
@@ -221,10 +235,11 @@ public interface MessageHandlers {
                 }
                 // Queued heartbeats arrive in a burst, and each request costs a copy of the state.
                 // Delaying the next heartbeat records this request in the heartbeat timer.
-                long due = parameters.boundedSum(clock, parameters.heartbeatPeriod());
-                if (self.nextHeartbeatTime() <= due) {
-                    long later = parameters.boundedSum(due, parameters.heartbeatPeriod());
-                    return to(next.with(Replica::nextHeartbeatTime, later))
+                long heartbeatDueTime = parameters.boundedSum(clock, parameters.heartbeatPeriod());
+                if (self.nextHeartbeatTime() <= heartbeatDueTime) {
+                    long delayedHeartbeatTime =
+                            parameters.boundedSum(heartbeatDueTime, parameters.heartbeatPeriod());
+                    return to(next.with(Replica::nextHeartbeatTime, delayedHeartbeatTime))
                             .send(in.source(), request);
                 }
             }
@@ -239,7 +254,8 @@ public interface MessageHandlers {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(PROCESS_PACKET, self, () -> skip("nothing to process"));
+            return parameters.runIfScheduled(
+                    PROCESS_PACKET, self, () -> skip("has no packet to process"));
         }
     }
 }

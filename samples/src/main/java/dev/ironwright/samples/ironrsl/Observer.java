@@ -33,47 +33,56 @@ public record Observer(
         implements Ghost<Observer> {
 
     static Observer of(Bounds bounds) {
-        int lanes = bounds.recordsHistory() ? bounds.clients() * bounds.requests() : 0;
+        int historyLaneCount = bounds.recordsHistory() ? bounds.clients() * bounds.requests() : 0;
         return new Observer(
-                Set.of(), bounds.watchCache(), false, bounds.requests(), History.of(lanes));
+                Set.of(),
+                bounds.watchCache(),
+                false,
+                bounds.requests(),
+                History.of(historyLaneCount));
     }
 
     @Override
     public Observer after(HostStep step) {
-        var unexpected =
-                filter(step.sent(), packet -> !isExpected(packet.message(), step.action()));
-        var typeNames = map(unexpected, packet -> packet.message().getClass().getSimpleName());
-        boolean cached = watchCache && step.action() instanceof MessageHandlers.ReplyFromCache;
+        var unexpectedPackets =
+                filter(step.sent(), packet -> !mayBeSentBy(packet.message(), step.action()));
+        var typeNames =
+                map(unexpectedPackets, packet -> packet.message().getClass().getSimpleName());
+        boolean isCachedReply =
+                watchCache && step.action() instanceof MessageHandlers.ReplyFromCache;
         return new Observer(
                 union(misplaced, typeNames),
                 watchCache,
-                cachedReplySent || cached,
+                cachedReplySent || isCachedReply,
                 requests,
                 historyAfter(step));
     }
 
     private History historyAfter(HostStep step) {
         int client = step.host().index();
-        var firstSent = step.sent().stream().map(Packet::message).findFirst();
+        var firstSentMessage = step.sent().stream().map(Packet::message).findFirst();
         if (history.clients().isEmpty()) return history;
         if (step.action() instanceof ClientActions.SendRequest
-                && firstSent.orElse(null) instanceof MessageRequest(long seqno, var request)) {
-            return seqno > requests ? history : history.invoked(lane(client, seqno), request);
+                && firstSentMessage.orElse(null)
+                        instanceof MessageRequest(long seqno, var request)) {
+            return seqno > requests
+                    ? history
+                    : history.invoked(historyLane(client, seqno), request);
         }
         return step.action() instanceof ClientActions.ReceiveReply
                         && step.received().orElseThrow().message()
                                 instanceof MessageReply(long seqno, var reply)
                         && seqno <= requests
-                ? history.returned(lane(client, seqno), reply)
+                ? history.returned(historyLane(client, seqno), reply)
                 : history;
     }
 
-    private int lane(int client, long seqno) {
+    private int historyLane(int client, long seqno) {
         return Math.toIntExact((long) client * requests + seqno - 1);
     }
 
     /// Returns whether the action is one that may send this type of message.
-    private static boolean isExpected(Message sent, Action<?> action) {
+    private static boolean mayBeSentBy(Message sent, Action<?> action) {
         return switch (sent) {
             case Message1a _ -> action instanceof SchedulerActions.MaybeEnterNewViewAndSend1a;
             case Message1b _ -> action instanceof MessageHandlers.Process1a;

@@ -27,7 +27,7 @@ interface OneMachineLemmas {
     private static Application.State stateAfter(long slots, Parameters parameters) {
         var state = parameters.initialState();
         for (long seqno = 1; seqno <= slots; seqno++) {
-            var text = parameters.logged(parameters.application().request(0, seqno));
+            var text = parameters.toLoggedRequest(parameters.application().request(0, seqno));
             state = state.answer(new Request(HostId.of(Client.class, 0), seqno, text)).state();
         }
         return state;
@@ -39,11 +39,11 @@ interface OneMachineLemmas {
         return stateAfter(0, parameters).equals(parameters.initialState())
                 && votes.messages()
                         .filter(vote -> IronRslLemmas.isChosen(vote, votes, bounds))
-                        .allMatch(vote -> executes(vote.val(), vote.opn(), parameters));
+                        .allMatch(vote -> leadsToNextState(vote.val(), vote.opn(), parameters));
     }
 
-    private static boolean executes(RequestBatch batch, long opn, Parameters parameters) {
-        var result = Executor.run(stateAfter(opn, parameters), batch);
+    private static boolean leadsToNextState(RequestBatch batch, long opn, Parameters parameters) {
+        var result = Executor.applyBatch(stateAfter(opn, parameters), batch);
         return result.state().equals(stateAfter(opn + 1, parameters));
     }
 
@@ -57,7 +57,7 @@ interface OneMachineLemmas {
             return !executesChosenBatches(votes, bounds)
                     || executor.nextOpToExecute().stream()
                             .allMatch(next ->
-                                    executes(
+                                    leadsToNextState(
                                             next.v(), executor.opsComplete(), bounds.parameters()));
         }
     }

@@ -75,13 +75,13 @@ public record Parameters(
     }
 
     /// Runs an action if the scheduler allows it.
-    Outcome<Replica> turn(int action, Replica self, Supplier<Outcome<Replica>> step) {
-        return scheduler.turn(action, self, step);
+    Outcome<Replica> runIfScheduled(int action, Replica self, Supplier<Outcome<Replica>> step) {
+        return scheduler.runIfScheduled(action, self, step);
     }
 
     /// Returns the text that the log holds for a client's request.
     @Opaque
-    String logged(String request) {
+    String toLoggedRequest(String request) {
         return application == Application.KEY_VALUE
                 ? new KeyValueQuota(maxStoreBytes).attachTo(request)
                 : request;
@@ -93,7 +93,7 @@ public record Parameters(
     }
 
     /// IronFleet's BoundRequestSequence.
-    List<Request> bounded(List<Request> requestsReceived) {
+    List<Request> boundRequestSequence(List<Request> requestsReceived) {
         return requestsReceived.size() <= maxIntegerVal
                 ? requestsReceived
                 : requestsReceived.stream().limit(maxIntegerVal).toList();
@@ -107,9 +107,9 @@ public record Parameters(
 
     /// True when it is this replica's turn to be asked for its state.
     @Opaque
-    boolean asksForState(int replica, int replicas, long clock) {
-        long turn = clock / heartbeatPeriod % catchUpPause;
-        return catchesUp && turn == (long) replica * catchUpPause / replicas;
+    boolean shouldRequestState(int replica, int replicas, long clock) {
+        long periodIndex = clock / heartbeatPeriod % catchUpPause;
+        return catchesUp && periodIndex == (long) replica * catchUpPause / replicas;
     }
 
     /// The state of the application that every replica starts with.
@@ -121,9 +121,9 @@ public record Parameters(
     /// The caches that a replica may have after it made these replies, if the state of its application
     /// does not remember them.
     @Opaque
-    List<ReplyCache> caches(ReplyCache old, List<Reply> replies) {
+    List<ReplyCache> possibleReplyCaches(ReplyCache old, List<Reply> replies) {
         if (rememberedClients > 0) return List.of(old);
-        return cacheForgets ? old.possibleUpdates(replies) : List.of(old.with(replies));
+        return cacheForgets ? old.possibleUpdates(replies) : List.of(old.withReplies(replies));
     }
 
     /// A round-robin scheduler also runs when there is no packet; a free one need not.

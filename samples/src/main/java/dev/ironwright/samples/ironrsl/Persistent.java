@@ -16,7 +16,7 @@ final class Persistent {
     }
 
     /// The entries from this key on.
-    static <K extends Comparable<? super K>, V> TreePMap<K, V> from(K first, Map<K, V> map) {
+    static <K extends Comparable<? super K>, V> TreePMap<K, V> entriesFrom(K first, Map<K, V> map) {
         return copyOf(map).tailMap(first);
     }
 }

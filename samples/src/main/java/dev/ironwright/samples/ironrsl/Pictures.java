@@ -16,19 +16,20 @@ public interface Pictures {
         public Shape shape() {
             var state = replica.state();
             var view = state.election().currentView();
-            var lines = new ArrayList<>(List.of(row(role(view), text("view " + view)), log()));
+            var lines =
+                    new ArrayList<>(List.of(row(drawRole(view), text("view " + view)), drawLog()));
             var suspectors = state.election().currentViewSuspectors();
             if (!suspectors.isEmpty()) {
                 lines.add(text("leader suspected by " + suspectors).colour(Colour.RED));
             }
-            var pending = state.election().pendingRequests();
-            if (!pending.isEmpty()) {
-                lines.add(text("pending " + numbers(pending)));
+            var pendingRequests = state.election().pendingRequests();
+            if (!pendingRequests.isEmpty()) {
+                lines.add(text("pending " + formatSeqnos(pendingRequests)));
             }
             return column(lines);
         }
 
-        private Shape role(Ballot view) {
+        private Shape drawRole(Ballot view) {
             var proposer = replica.state().proposer();
             if (bounds.stopped().contains(replica.id().index())) {
                 return box("CRASHED").colour(Colour.RED);
@@ -36,27 +37,27 @@ public interface Pictures {
             if (view.proposerId() != replica.id().index()) {
                 return box("FOLLOWER").colour(Colour.GRAY);
             }
-            boolean leads =
+            boolean isLeader =
                     proposer.currentState() == Proposer.Phase.PHASE_2
                             && proposer.maxBallotISent1a().equals(view);
-            return box(leads ? "LEADER" : "PHASE 1").colour(Colour.BLUE).strong(leads);
+            return box(isLeader ? "LEADER" : "PHASE 1").colour(Colour.BLUE).strong(isLeader);
         }
 
         /// Draws the end of the replica's log. An executed entry shows only its index.
-        private Shape log() {
-            long executed = replica.state().executor().opsComplete();
+        private Shape drawLog() {
+            long executedCount = replica.state().executor().opsComplete();
             var slots = new ArrayList<Shape>(List.of(text("log")));
-            long first = Math.max(0, executed - 8);
+            long first = Math.max(0, executedCount - 8);
             if (first > 0) slots.add(text("…"));
-            for (long slot = first; slot < executed; slot++) {
+            for (long slot = first; slot < executedCount; slot++) {
                 slots.add(box(slot + " ✓").colour(Colour.GREEN).strong());
             }
             replica.state()
                     .acceptor()
                     .votes()
                     .forEach((slot, vote) -> {
-                        if (slot >= executed) {
-                            slots.add(box(slot + ": " + numbers(vote.maxVal().requests())));
+                        if (slot >= executedCount) {
+                            slots.add(box(slot + ": " + formatSeqnos(vote.maxVal().requests())));
                         }
                     });
             return slots.size() == 1 ? text("log empty") : row(slots);
@@ -99,7 +100,7 @@ public interface Pictures {
         }
     }
 
-    private static String numbers(List<Request> requests) {
+    private static String formatSeqnos(List<Request> requests) {
         return requests.isEmpty()
                 ? "no-op"
                 : requests.stream().map(it -> "#" + it.seqno()).collect(Collectors.joining(" "));

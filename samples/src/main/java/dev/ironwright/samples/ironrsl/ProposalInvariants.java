@@ -23,9 +23,9 @@ public interface ProposalInvariants {
         public boolean holds() {
             var before = replica.before().proposer();
             var after = replica.after().proposer();
-            boolean proposed =
+            boolean hasProposed =
                     after.nextOperationNumberToPropose() > before.nextOperationNumberToPropose();
-            return !proposed
+            return !hasProposed
                     || before.requestQueue().isEmpty()
                     || !after.requestQueue().isEmpty()
                     || after.incompleteBatchTimer().isEmpty();

@@ -58,10 +58,10 @@ public record Proposer(
     /// Records a request. A leader also queues it, unless it has done so in this view.
     Proposer processRequest(Request request, Parameters parameters) {
         var election = electionState.reflectReceivedRequest(request, parameters);
-        var highest =
+        var highestSeqno =
                 Optional.ofNullable(highestSeqnoRequestedByClientThisView.get(request.client()));
         if (currentState == Phase.NOT_LEADER
-                || highest.filter(seqno -> request.seqno() <= seqno).isPresent()) {
+                || highestSeqno.filter(seqno -> request.seqno() <= seqno).isPresent()) {
             return withElection(election);
         }
         var next =
@@ -73,25 +73,26 @@ public record Proposer(
     }
 
     /// Drops the sequence numbers of requests that the application state deduplicates.
-    Proposer dropAnsweredSeqnos(Application.State app, RequestBatch executed) {
+    Proposer dropAnsweredSeqnos(Application.State app, RequestBatch executedBatch) {
         return with(
-                Proposer::highestSeqnoRequestedByClientThisView, unansweredSeqnos(app, executed));
+                Proposer::highestSeqnoRequestedByClientThisView,
+                unansweredSeqnos(app, executedBatch));
     }
 
     @Opaque
-    private Map<HostId, Long> unansweredSeqnos(Application.State app, RequestBatch executed) {
+    private Map<HostId, Long> unansweredSeqnos(Application.State app, RequestBatch executedBatch) {
         var remaining = Persistent.copyOf(highestSeqnoRequestedByClientThisView);
-        for (var request : executed.requests()) {
+        for (var request : executedBatch.requests()) {
             var client = request.client();
-            var highest = remaining.get(client);
-            if (highest == null) continue;
-            long answered = app.newestReply(client).map(Reply::seqno).orElse(-1L);
+            var highestSeqno = remaining.get(client);
+            if (highestSeqno == null) continue;
+            long answeredSeqno = app.newestReply(client).map(Reply::seqno).orElse(-1L);
             if (app instanceof Application.Once
                     && request.seqno() >= SessionTable.FIRST_EVICTABLE) {
                 // A rejection is not stored, so a retry must be decided again to receive it.
-                answered = Math.max(answered, request.seqno());
+                answeredSeqno = Math.max(answeredSeqno, request.seqno());
             }
-            if (highest <= answered) {
+            if (highestSeqno <= answeredSeqno) {
                 remaining = remaining.minus(client);
             }
         }
@@ -151,7 +152,7 @@ public record Proposer(
     }
 
     /// True when the requests in the queue are to be proposed now.
-    boolean batchIsDue(long clock, Parameters parameters) {
+    boolean isBatchDue(long clock, Parameters parameters) {
         return requestQueue.size() >= parameters.maxBatchSize()
                 || !requestQueue.isEmpty()
                         && incompleteBatchTimer.filter(when -> clock >= when).isPresent();
@@ -170,7 +171,7 @@ public record Proposer(
         return with(Proposer::nextOperationNumberToPropose, nextOperationNumberToPropose + 1);
     }
 
-    Proposer nominatingNewValue(RequestBatch batch, long clock, Parameters parameters) {
+    Proposer nominateNewValue(RequestBatch batch, long clock, Parameters parameters) {
         var remaining = requestQueue.stream().skip(batch.requests().size()).toList();
         var timer =
                 remaining.isEmpty()
@@ -181,7 +182,7 @@ public record Proposer(
                 .with(Proposer::incompleteBatchTimer, timer);
     }
 
-    Proposer startingTimer(long clock, Parameters parameters) {
+    Proposer startBatchTimer(long clock, Parameters parameters) {
         long deadline = parameters.boundedSum(clock, parameters.maxBatchDelay());
         return with(Proposer::incompleteBatchTimer, Optional.of(deadline));
     }

@@ -32,26 +32,29 @@ public record QuorumOf2bs(Message2b vote, Set<HostId> voters) {
     }
 
     /// All quorums among these votes.
-    static Stream<QuorumOf2bs> among(Packets<Message2b> sent, int size) {
-        var voters = mapping(Packet<Message2b>::source, toCollection(TreeSet::new));
-        return sent.stream().collect(groupingBy(Packet::message, voters)).entrySet().stream()
+    static Stream<QuorumOf2bs> findQuorums(Packets<Message2b> sent, int size) {
+        var toVoterSet = mapping(Packet<Message2b>::source, toCollection(TreeSet::new));
+        return sent.stream().collect(groupingBy(Packet::message, toVoterSet)).entrySet().stream()
                 .filter(entry -> entry.getValue().size() >= size)
                 .map(entry -> new QuorumOf2bs(entry.getKey(), entry.getValue()));
     }
 
     /// The oldest quorum for a slot.
-    static Optional<QuorumOf2bs> first(Packets<Message2b> sent, int size, long opn) {
-        return among(sent, size).filter(quorum -> quorum.vote().opn() == opn).min(BY_BALLOT);
+    static Optional<QuorumOf2bs> earliestQuorum(Packets<Message2b> sent, int size, long opn) {
+        return findQuorums(sent, size).filter(quorum -> quorum.vote().opn() == opn).min(BY_BALLOT);
     }
 
     /// The batches that are chosen for the slots from 0 on, as far as there is no gap.
-    static List<RequestBatch> maximalSequence(Packets<Message2b> sent, int size) {
-        var oldest = new HashMap<Long, QuorumOf2bs>();
-        among(sent, size)
+    static List<RequestBatch> chosenBatchPrefix(Packets<Message2b> sent, int size) {
+        var earliestQuorumBySlot = new HashMap<Long, QuorumOf2bs>();
+        findQuorums(sent, size)
                 .forEach(each ->
-                        oldest.merge(each.vote().opn(), each, BinaryOperator.minBy(BY_BALLOT)));
+                        earliestQuorumBySlot.merge(
+                                each.vote().opn(), each, BinaryOperator.minBy(BY_BALLOT)));
         var batches = new ArrayList<RequestBatch>();
-        for (var next = oldest.get(0L); next != null; next = oldest.get((long) batches.size())) {
+        for (var next = earliestQuorumBySlot.get(0L);
+                next != null;
+                next = earliestQuorumBySlot.get((long) batches.size())) {
             batches.add(next.vote().val());
         }
         return batches;

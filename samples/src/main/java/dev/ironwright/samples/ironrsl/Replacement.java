@@ -36,27 +36,27 @@ public final class Replacement {
             Replica initial, Map<HostId, Replica> survivors, Local at) {
         var executor = initial.executor();
         var view = initial.election().currentView();
-        var promised = initial.acceptor().maxBal();
-        long truncated = 0;
+        var promisedBallot = initial.acceptor().maxBal();
+        long truncationPoint = 0;
         for (var survivor : survivors.values()) {
             if (survivor.executor().opsComplete() > executor.opsComplete()) {
                 executor = survivor.executor();
             }
-            view = Ballot.later(view, survivor.election().currentView());
-            promised = Ballot.later(promised, survivor.acceptor().maxBal());
-            promised = Ballot.later(promised, survivor.proposer().maxBallotISent1a());
-            truncated = Math.max(truncated, survivor.acceptor().logTruncationPoint());
+            view = Ballot.max(view, survivor.election().currentView());
+            promisedBallot = Ballot.max(promisedBallot, survivor.acceptor().maxBal());
+            promisedBallot = Ballot.max(promisedBallot, survivor.proposer().maxBallotISent1a());
+            truncationPoint = Math.max(truncationPoint, survivor.acceptor().logTruncationPoint());
         }
-        if (2 * survivors.size() <= at.role().size() || truncated > executor.opsComplete()) {
+        if (2 * survivors.size() <= at.role().size() || truncationPoint > executor.opsComplete()) {
             return Optional.empty();
         }
         var acceptor =
                 initial.acceptor()
-                        .promising(promised)
+                        .withPromise(promisedBallot)
                         .with(Acceptor::votes, newestVotes(survivors))
-                        .truncateLog(truncated);
+                        .truncateLog(truncationPoint);
         var learner = mergedLearner(survivors).forgetOperationsBefore(executor.opsComplete());
-        var proposer = idleProposer(initial, promised, Ballot.later(view, promised));
+        var proposer = idleProposer(initial, promisedBallot, Ballot.max(view, promisedBallot));
         return Optional.of(
                 initial.with(Replica::executor, executor)
                         .with(Replica::acceptor, acceptor)
@@ -68,17 +68,17 @@ public final class Replacement {
     private static Map<Long, Vote> newestVotes(Map<HostId, Replica> survivors) {
         var votes = new TreeMap<Long, Vote>();
         for (var survivor : survivors.values()) {
-            survivor.acceptor().votes().forEach((opn, vote) -> keepNewer(votes, opn, vote));
+            survivor.acceptor().votes().forEach((opn, vote) -> keepNewerVote(votes, opn, vote));
             for (var slot : survivor.learner().unexecutedLearnerState().entrySet()) {
                 var batch = slot.getValue().candidateLearnedValue();
-                keepNewer(
+                keepNewerVote(
                         votes, slot.getKey(), new Vote(survivor.learner().maxBallotSeen(), batch));
             }
         }
         return votes;
     }
 
-    private static void keepNewer(Map<Long, Vote> votes, long opn, Vote vote) {
+    private static void keepNewerVote(Map<Long, Vote> votes, long opn, Vote vote) {
         votes.merge(opn, vote, (a, b) -> a.maxValueBal().isBefore(b.maxValueBal()) ? b : a);
     }
 
@@ -100,9 +100,10 @@ public final class Replacement {
         return learner;
     }
 
-    /// Creates a proposer that is not the leader and will only use ballots above `promised`.
-    private static Proposer idleProposer(Replica initial, Ballot promised, Ballot view) {
-        long seqno = promised.seqno() - (promised.proposerId() < initial.index() ? 1 : 0);
+    /// Creates a proposer that is not the leader and will only use ballots above `promisedBallot`.
+    private static Proposer idleProposer(Replica initial, Ballot promisedBallot, Ballot view) {
+        long seqno =
+                promisedBallot.seqno() - (promisedBallot.proposerId() < initial.index() ? 1 : 0);
         var election =
                 new Election(
                         view, Set.of(), 0, initial.election().epochLength(), List.of(), List.of());

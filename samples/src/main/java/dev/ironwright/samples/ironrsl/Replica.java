@@ -59,7 +59,7 @@ public record Replica(
         return next < heartbeat.opnCkpt()
                 && isBehindTheLog()
                 && executor.nextOpToExecute().isEmpty()
-                && learner.tuple(next)
+                && learner.learnerTupleAt(next)
                         .filter(tuple -> tuple.received2bMessageSenders().size() >= votes)
                         .isEmpty();
     }
@@ -70,11 +70,11 @@ public record Replica(
     }
 
     /// Discards the votes and pending requests of an executed batch.
-    Replica afterExecuting(Executor.Executed executed) {
-        var app = executed.executor().app();
-        return with(Replica::executor, executed.executor())
-                .with(Replica::proposer, proposer.dropAnsweredSeqnos(app, executed.batch()))
-                .withElection(election().reflectExecutedRequestBatch(executed.batch()))
+    Replica applyExecutedBatch(Executor.Executed execution) {
+        var app = execution.executor().app();
+        return with(Replica::executor, execution.executor())
+                .with(Replica::proposer, proposer.dropAnsweredSeqnos(app, execution.batch()))
+                .withElection(election().reflectExecutedRequestBatch(execution.batch()))
                 .with(Replica::learner, learner.forgetDecision(executor.opsComplete()));
     }
 

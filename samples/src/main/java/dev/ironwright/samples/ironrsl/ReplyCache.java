@@ -26,27 +26,27 @@ public record ReplyCache(Map<HostId, Reply> replies) {
     }
 
     /// The cache with these replies in it.
-    ReplyCache with(List<Reply> fresh) {
-        var all = Persistent.copyOf(replies);
-        for (var reply : fresh) {
-            all = all.plus(reply.client(), reply);
+    ReplyCache withReplies(List<Reply> newReplies) {
+        var mergedReplies = Persistent.copyOf(replies);
+        for (var reply : newReplies) {
+            mergedReplies = mergedReplies.plus(reply.client(), reply);
         }
-        return new ReplyCache(all);
+        return new ReplyCache(mergedReplies);
     }
 
     /// Every cache whose entries are old ones or fresh ones, each of them there or not.
-    List<ReplyCache> possibleUpdates(List<Reply> fresh) {
-        var choices = new LinkedHashSet<>(List.of(EMPTY));
-        for (var reply : with(fresh).replies.values()) {
+    List<ReplyCache> possibleUpdates(List<Reply> newReplies) {
+        var possibleCaches = new LinkedHashSet<>(List.of(EMPTY));
+        for (var reply : withReplies(newReplies).replies.values()) {
             var client = reply.client();
-            for (var cache : new ArrayList<>(choices)) {
+            for (var cache : new ArrayList<>(possibleCaches)) {
                 Optional.ofNullable(replies.get(client))
-                        .ifPresent(old -> choices.add(cache.with(List.of(old))));
-                fresh.stream()
+                        .ifPresent(old -> possibleCaches.add(cache.withReplies(List.of(old))));
+                newReplies.stream()
                         .filter(each -> each.client().equals(client))
-                        .forEach(each -> choices.add(cache.with(List.of(each))));
+                        .forEach(each -> possibleCaches.add(cache.withReplies(List.of(each))));
             }
         }
-        return List.copyOf(choices);
+        return List.copyOf(possibleCaches);
     }
 }

@@ -13,7 +13,7 @@ public record RequestBatch(List<Request> requests) {
     }
 
     /// Returns the longest prefix within the limit, but at least one request. 0 means no limit.
-    RequestBatch limitedTo(long maxBytes) {
+    RequestBatch limitToBytes(long maxBytes) {
         long total = 0;
         for (int i = 0; i < requests.size() && maxBytes > 0; i++) {
             total += requests.get(i).bytes();

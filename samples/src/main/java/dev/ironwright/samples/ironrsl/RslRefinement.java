@@ -26,8 +26,8 @@ public interface RslRefinement {
         @Override
         public RslSpec.State abstraction() {
             var state = RslSpec.initial(bounds.parameters().initialState());
-            for (var batch : QuorumOf2bs.maximalSequence(votes, bounds.quorum())) {
-                state = state.executing(batch);
+            for (var batch : QuorumOf2bs.chosenBatchPrefix(votes, bounds.quorum())) {
+                state = state.executeBatch(batch);
             }
             return state;
         }

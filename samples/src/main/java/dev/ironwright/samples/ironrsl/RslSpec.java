@@ -41,17 +41,17 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
     /// The machine's state, all requests that it has executed, and all replies.
     public record State(Application.State app, Set<Request> requests, Set<Reply> replies) {
 
-        State executing(RequestBatch batch) {
+        State executeBatch(RequestBatch batch) {
             var next = app;
-            var executed = requests;
-            var answered = replies;
+            var executedRequests = requests;
+            var allReplies = replies;
             for (var request : batch.requests()) {
                 var answer = next.answer(request);
                 next = answer.state();
-                executed = plus(executed, request);
-                answered = plus(answered, answer.reply());
+                executedRequests = plus(executedRequests, request);
+                allReplies = plus(allReplies, answer.reply());
             }
-            return new State(next, executed, answered);
+            return new State(next, executedRequests, allReplies);
         }
     }
 
@@ -69,7 +69,7 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
     record ExecuteBatch(RequestBatch batch) implements SharedAction<State> {
         @Override
         public Outcome<State> step(State shared) {
-            return to(shared.executing(batch));
+            return to(shared.executeBatch(batch));
         }
     }
 }

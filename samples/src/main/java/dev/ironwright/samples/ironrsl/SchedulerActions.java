@@ -28,14 +28,14 @@ public interface SchedulerActions {
     record MaybeEnterNewViewAndSend1a(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(ENTER_NEW_VIEW, self, () -> act(self, at));
+            return parameters.runIfScheduled(ENTER_NEW_VIEW, self, () -> stepIfEnabled(self, at));
         }
 
-        private Outcome<Replica> act(Replica self, Local at) {
+        private Outcome<Replica> stepIfEnabled(Replica self, Local at) {
             var c = Constants.of(at, parameters);
             var proposer = self.proposer();
             var view = self.election().currentView();
-            if (!c.leads(view)) return skip("does not lead the view");
+            if (!c.isLeaderOf(view)) return skip("does not lead the view");
             if (!proposer.maxBallotISent1a().isBefore(view)) return skip("has already sent 1a");
             return to(self.with(Replica::proposer, proposer.enterNewView()))
                     .broadcast(c.replicas(), new Message1a(view));
@@ -47,10 +47,10 @@ public interface SchedulerActions {
     record MaybeEnterPhase2(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(ENTER_PHASE_2, self, () -> act(self, at));
+            return parameters.runIfScheduled(ENTER_PHASE_2, self, () -> stepIfEnabled(self, at));
         }
 
-        private Outcome<Replica> act(Replica self, Local at) {
+        private Outcome<Replica> stepIfEnabled(Replica self, Local at) {
             var c = Constants.of(at, parameters);
             var proposer = self.proposer();
             if (proposer.currentState() != Phase.PHASE_1) return skip("is not in phase 1");
@@ -70,10 +70,10 @@ public interface SchedulerActions {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(NOMINATE, self, () -> act(self, at));
+            return parameters.runIfScheduled(NOMINATE, self, () -> stepIfEnabled(self, at));
         }
 
-        private Outcome<Replica> act(Replica self, Local at) {
+        private Outcome<Replica> stepIfEnabled(Replica self, Local at) {
             var c = Constants.of(at, parameters);
             var proposer = self.proposer();
             long opn = proposer.nextOperationNumberToPropose();
@@ -87,25 +87,25 @@ public interface SchedulerActions {
                     parameters.boundedSum(
                             self.acceptor().logTruncationPoint(), parameters.maxLogLength());
             if (opn >= end) return skip("the log is full");
-            if (opn >= parameters.maxIntegerVal()) return skip("there are no more slots");
+            if (opn >= parameters.maxIntegerVal()) return skip("has reached the maximum slot");
             return nominate(self, c);
         }
 
         private Outcome<Replica> nominate(Replica self, Constants c) {
             var proposer = self.proposer();
-            var old = proposer.existingProposal();
-            if (old.isPresent()) return propose(self, proposer.advancingSlot(), old.get(), c);
-            if (proposer.existVotesAfterNextSlot() || proposer.batchIsDue(clock, parameters)) {
-                var batch = proposer.nextBatch(parameters).limitedTo(parameters.maxBatchBytes());
+            var reportedBatch = proposer.existingProposal();
+            if (reportedBatch.isPresent())
+                return propose(self, proposer.advancingSlot(), reportedBatch.get(), c);
+            if (proposer.existVotesAfterNextSlot() || proposer.isBatchDue(clock, parameters)) {
+                var batch = proposer.nextBatch(parameters).limitToBytes(parameters.maxBatchBytes());
                 if (!self.acceptor()
                         .hasRoomFor(batch, proposer.nextOperationNumberToPropose(), parameters)) {
                     return skip("the log has reached its byte limit");
                 }
-                return propose(
-                        self, proposer.nominatingNewValue(batch, clock, parameters), batch, c);
+                return propose(self, proposer.nominateNewValue(batch, clock, parameters), batch, c);
             }
             if (!proposer.needsTimer()) return skip("no batch is due");
-            return to(self.with(Replica::proposer, proposer.startingTimer(clock, parameters)));
+            return to(self.with(Replica::proposer, proposer.startBatchTimer(clock, parameters)));
         }
 
         private Outcome<Replica> propose(
@@ -122,14 +122,14 @@ public interface SchedulerActions {
     record TruncateLogBasedOnCheckpoints(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(TRUNCATE_LOG, self, () -> act(self, at));
+            return parameters.runIfScheduled(TRUNCATE_LOG, self, () -> stepIfEnabled(self, at));
         }
 
-        private Outcome<Replica> act(Replica self, Local at) {
+        private Outcome<Replica> stepIfEnabled(Replica self, Local at) {
             var c = Constants.of(at, parameters);
             long opn = self.acceptor().nthHighestCheckpoint(c.quorum());
             if (opn <= self.acceptor().logTruncationPoint()) return skip("nothing to truncate");
-            var learner = self.learner().limitedBefore(opn, parameters.maxLaggingBytes());
+            var learner = self.learner().limitBytesBefore(opn, parameters.maxLaggingBytes());
             return to(
                     self.with(Replica::acceptor, self.acceptor().truncateLog(opn))
                             .with(Replica::learner, learner));
@@ -141,20 +141,20 @@ public interface SchedulerActions {
     record MaybeMakeDecision(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(DECIDE, self, () -> act(self, at));
+            return parameters.runIfScheduled(DECIDE, self, () -> stepIfEnabled(self, at));
         }
 
-        private Outcome<Replica> act(Replica self, Local at) {
+        private Outcome<Replica> stepIfEnabled(Replica self, Local at) {
             var c = Constants.of(at, parameters);
             var executor = self.executor();
             if (executor.nextOpToExecute().isPresent()) return skip("the slot is already decided");
-            var tuple = self.learner().tuple(executor.opsComplete());
+            var tuple = self.learner().learnerTupleAt(executor.opsComplete());
             if (tuple.isEmpty()) return skip("has no vote for the next slot");
             int votes = tuple.get().received2bMessageSenders().size();
             if (votes < c.quorum()) return skip("no quorum has voted");
             var batch = tuple.get().candidateLearnedValue();
-            var decided = executor.getDecision(batch, self.learner().maxBallotSeen());
-            return to(self.with(Replica::executor, decided));
+            var nextExecutor = executor.recordDecision(batch, self.learner().maxBallotSeen());
+            return to(self.with(Replica::executor, nextExecutor));
         }
     }
 
@@ -163,33 +163,37 @@ public interface SchedulerActions {
     record MaybeExecute(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(EXECUTE, self, () -> act(self));
+            return parameters.runIfScheduled(EXECUTE, self, () -> stepIfEnabled(self));
         }
 
-        private Outcome<Replica> act(Replica self) {
+        private Outcome<Replica> stepIfEnabled(Replica self) {
             var next = self.executor().nextOpToExecute();
-            if (next.isEmpty()) return skip("nothing is decided");
+            if (next.isEmpty()) return skip("the next slot is not decided");
             if (self.executor().opsComplete() >= parameters.maxIntegerVal()) {
-                return skip("there are no more slots");
+                return skip("has reached the maximum slot");
             }
-            var executed = self.executor().execute(next.get());
-            var caches = parameters.caches(self.executor().replyCache(), executed.replies());
+            var execution = self.executor().execute(next.get());
+            var caches =
+                    parameters.possibleReplyCaches(
+                            self.executor().replyCache(), execution.replies());
             return oneOf(
                     map(
                             caches,
-                            cache -> sendReplies(self.afterExecuting(executed), cache, executed)));
+                            cache ->
+                                    sendReplies(
+                                            self.applyExecutedBatch(execution), cache, execution)));
         }
 
         private Outcome.Move<Replica> sendReplies(
-                Replica next, ReplyCache cache, Executor.Executed executed) {
-            var answers = new ArrayList<Outcome.Send>();
-            for (var reply : executed.replies()) {
-                var answer = new MessageReply(reply.seqno(), reply.reply());
-                answers.add(new Outcome.Send(reply.client(), answer));
+                Replica next, ReplyCache cache, Executor.Executed execution) {
+            var replySends = new ArrayList<Outcome.Send>();
+            for (var reply : execution.replies()) {
+                var replyMessage = new MessageReply(reply.seqno(), reply.reply());
+                replySends.add(new Outcome.Send(reply.client(), replyMessage));
             }
             var executor = next.executor().with(Executor::replyCache, cache);
             return new Outcome.Move<>(
-                    next.with(Replica::executor, executor), answers, Optional.empty());
+                    next.with(Replica::executor, executor), replySends, Optional.empty());
         }
     }
 
@@ -200,12 +204,12 @@ public interface SchedulerActions {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(VIEW_TIMEOUT, self, () -> act(self, at));
+            return parameters.runIfScheduled(VIEW_TIMEOUT, self, () -> stepIfEnabled(self, at));
         }
 
-        private Outcome<Replica> act(Replica self, Local at) {
+        private Outcome<Replica> stepIfEnabled(Replica self, Local at) {
             var election = self.election();
-            if (clock < election.epochEndTime()) return skip("the epoch is not over");
+            if (clock < election.epochEndTime()) return skip("the view has not timed out");
             if (parameters.restsWhenIdle() && election.pendingRequests().isEmpty()) {
                 return skip("no request is pending");
             }
@@ -214,7 +218,9 @@ public interface SchedulerActions {
             }
             return election.requestsReceivedPrevEpochs().isEmpty()
                     ? to(self.withElection(election.resetEpoch(clock, parameters)))
-                    : to(self.withElection(election.suspecting(at.index(), clock, parameters)));
+                    : to(
+                            self.withElection(
+                                    election.suspectCurrentView(at.index(), clock, parameters)));
         }
     }
 
@@ -224,21 +230,21 @@ public interface SchedulerActions {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(VIEW_SUSPICIONS, self, () -> act(self, at));
+            return parameters.runIfScheduled(VIEW_SUSPICIONS, self, () -> stepIfEnabled(self, at));
         }
 
-        private Outcome<Replica> act(Replica self, Local at) {
+        private Outcome<Replica> stepIfEnabled(Replica self, Local at) {
             var c = Constants.of(at, parameters);
             var election = self.election();
             if (election.currentViewSuspectors().size() < c.quorum()) {
                 return skip("no quorum suspects the view");
             }
             if (election.currentView().seqno() >= parameters.maxIntegerVal()) {
-                return skip("there are no more views");
+                return skip("has reached the maximum view");
             }
             return to(
                     self.withElection(
-                            election.enteringNextView(c.replicas().size(), clock, parameters)));
+                            election.enterNextView(c.replicas().size(), clock, parameters)));
         }
     }
 
@@ -248,10 +254,10 @@ public interface SchedulerActions {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            return parameters.turn(HEARTBEAT, self, () -> act(self, at));
+            return parameters.runIfScheduled(HEARTBEAT, self, () -> stepIfEnabled(self, at));
         }
 
-        private Outcome<Replica> act(Replica self, Local at) {
+        private Outcome<Replica> stepIfEnabled(Replica self, Local at) {
             var c = Constants.of(at, parameters);
             if (clock < self.nextHeartbeatTime()) return skip("no heartbeat is due");
             long next = parameters.boundedSum(clock, parameters.heartbeatPeriod());

@@ -15,32 +15,32 @@ public enum Scheduling {
     ROUND_ROBIN;
 
     /// How many actions a replica has.
-    static final int ACTIONS = 10;
+    static final int ACTION_COUNT = 10;
 
     /// Runs an action if the scheduler allows it.
-    Outcome<Replica> turn(int action, Replica self, Supplier<Outcome<Replica>> step) {
+    Outcome<Replica> runIfScheduled(int action, Replica self, Supplier<Outcome<Replica>> step) {
         return switch (this) {
             case FREE -> step.get();
             case ROUND_ROBIN ->
                     self.nextActionIndex() == action
-                            ? advancing(self, step.get())
-                            : new Outcome.Skip<>("it is the turn of another action");
+                            ? advanceScheduler(self, step.get())
+                            : new Outcome.Skip<>("another action is scheduled");
         };
     }
 
     /// Advances the replica's round-robin scheduler, even if the current action was disabled.
-    private static Outcome<Replica> advancing(Replica self, Outcome<Replica> outcome) {
-        int next = (self.nextActionIndex() + 1) % ACTIONS;
+    private static Outcome<Replica> advanceScheduler(Replica self, Outcome<Replica> outcome) {
+        int next = (self.nextActionIndex() + 1) % ACTION_COUNT;
         return switch (outcome) {
             case Outcome.Skip<Replica> _, Outcome.Stay<Replica> _ ->
                     Outcome.to(self.with(Replica::nextActionIndex, next));
-            case Outcome.Move<Replica> move -> at(next, move);
+            case Outcome.Move<Replica> move -> withActionIndex(next, move);
             case Outcome.OneOf<Replica>(var moves) ->
-                    Outcome.oneOf(map(moves, move -> at(next, move)));
+                    Outcome.oneOf(map(moves, move -> withActionIndex(next, move)));
         };
     }
 
-    private static Outcome.Move<Replica> at(int index, Outcome.Move<Replica> move) {
+    private static Outcome.Move<Replica> withActionIndex(int index, Outcome.Move<Replica> move) {
         return new Outcome.Move<>(
                 move.next().with(Replica::nextActionIndex, index), move.sent(), move.shared());
     }

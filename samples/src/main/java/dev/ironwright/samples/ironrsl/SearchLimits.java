@@ -18,7 +18,7 @@ public interface SearchLimits {
 
         @Override
         public String reason() {
-            return "has stopped";
+            return "has crashed";
         }
     }
 
@@ -69,7 +69,7 @@ public interface SearchLimits {
             implements StepConstraint {
         @Override
         public boolean holds() {
-            return !bounds.hasProposedAll(leader.before());
+            return !bounds.hasReachedSlotLimit(leader.before());
         }
 
         @Override
@@ -97,12 +97,12 @@ public interface SearchLimits {
             implements StepConstraint {
         @Override
         public boolean holds() {
-            return !bounds.isLast(replica.before().election().currentView());
+            return !bounds.isLastExploredView(replica.before().election().currentView());
         }
 
         @Override
         public String reason() {
-            return "is in the last view";
+            return "has reached the view change limit";
         }
     }
 
@@ -125,7 +125,7 @@ public interface SearchLimits {
             implements StepConstraint {
         @Override
         public boolean holds() {
-            return !bounds.isIdle(replica.before());
+            return !bounds.isHeartbeatRedundant(replica.before());
         }
 
         @Override
@@ -167,9 +167,10 @@ public interface SearchLimits {
             implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
-            if (self.nextActionIndex() != action) return skip("it is the turn of another action");
-            if (!bounds.excludes(action, self)) return skip("need not skip its turn");
-            return to(self.with(Replica::nextActionIndex, (action + 1) % Scheduling.ACTIONS));
+            if (self.nextActionIndex() != action) return skip("another action is scheduled");
+            if (!bounds.excludesAction(action, self))
+                return skip("the scheduled action is within the search bounds");
+            return to(self.with(Replica::nextActionIndex, (action + 1) % Scheduling.ACTION_COUNT));
         }
     }
 }

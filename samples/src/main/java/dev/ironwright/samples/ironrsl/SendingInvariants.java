@@ -27,7 +27,7 @@ public interface SendingInvariants {
             return switch (bounds.parameters().scheduler()) {
                 case FREE -> after == before;
                 case ROUND_ROBIN ->
-                        after == (before + 1) % Scheduling.ACTIONS
+                        after == (before + 1) % Scheduling.ACTION_COUNT
                                 || replica.after().equals(replica.before());
             };
         }

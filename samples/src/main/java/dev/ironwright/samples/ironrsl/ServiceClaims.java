@@ -18,8 +18,8 @@ public interface ServiceClaims {
 
         @Override
         public Answer<Application.State> execute(Application.State state, String request) {
-            var handled = state.handle(request);
-            return new Answer<>(handled.state(), handled.reply());
+            var stateAndResponse = state.handle(request);
+            return new Answer<>(stateAndResponse.state(), stateAndResponse.reply());
         }
     }
 

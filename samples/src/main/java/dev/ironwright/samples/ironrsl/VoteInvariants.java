@@ -42,35 +42,41 @@ public interface VoteInvariants {
         @Override
         public boolean holds() {
             var proposal = sent.message();
-            var received =
+            var receivedPromises =
                     promises.stream()
                             .filter(promise -> promise.destination().equals(sent.source()))
                             .map(Packet::message)
                             .filter(promise -> promise.bal().equals(proposal.bal()))
                             .filter(promise -> promise.logTruncationPoint() <= proposal.opn())
                             .toList();
-            return permittedByNoVote(received, proposal) || permittedByNewest(received, proposal);
+            return quorumReportsNoVote(receivedPromises, proposal)
+                    || matchesNewestVote(receivedPromises, proposal);
         }
 
-        private boolean permittedByNoVote(List<Message1b> received, Message2a proposal) {
-            return received.stream().filter(it -> voteOf(it, proposal.opn()).isEmpty()).count()
+        private boolean quorumReportsNoVote(List<Message1b> receivedPromises, Message2a proposal) {
+            return receivedPromises.stream()
+                            .filter(it -> voteOf(it, proposal.opn()).isEmpty())
+                            .count()
                     >= bounds.quorum();
         }
 
         /// Returns whether the newest vote in some quorum of promises is for the proposed batch.
-        private boolean permittedByNewest(List<Message1b> received, Message2a proposal) {
-            return received.stream()
+        private boolean matchesNewestVote(List<Message1b> receivedPromises, Message2a proposal) {
+            return receivedPromises.stream()
                     .flatMap(promise -> voteOf(promise, proposal.opn()).stream())
                     .filter(vote -> vote.maxVal().equals(proposal.val()))
-                    .anyMatch(newest -> notNewer(received, proposal, newest) >= bounds.quorum());
+                    .anyMatch(newest ->
+                            countWithoutNewerVote(receivedPromises, proposal, newest)
+                                    >= bounds.quorum());
         }
 
-        private static long notNewer(List<Message1b> received, Message2a proposal, Vote newest) {
-            return received.stream()
+        private static long countWithoutNewerVote(
+                List<Message1b> receivedPromises, Message2a proposal, Vote newestVote) {
+            return receivedPromises.stream()
                     .filter(promise ->
                             voteOf(promise, proposal.opn()).stream()
-                                    .allMatch(
-                                            it -> it.maxValueBal().isAtMost(newest.maxValueBal())))
+                                    .allMatch(it ->
+                                            it.maxValueBal().isAtMost(newestVote.maxValueBal())))
                     .count();
         }
     }
@@ -80,7 +86,7 @@ public interface VoteInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            return voteOf(acceptor, opn).stream().allMatch(vote -> proposed(sent, opn, vote));
+            return voteOf(acceptor, opn).stream().allMatch(vote -> wasProposed(sent, opn, vote));
         }
     }
 
@@ -89,8 +95,8 @@ public interface VoteInvariants {
             implements Witnessed<Packet<Message2a>> {
         @Override
         public Optional<Packet<Message2a>> witness(Iterable<Packet<Message2a>> sent) {
-            var cast = vote.message();
-            var proposal = new Message2a(cast.bal(), cast.opn(), cast.val());
+            var sentVote = vote.message();
+            var proposal = new Message2a(sentVote.bal(), sentVote.opn(), sentVote.val());
             return StreamSupport.stream(sent.spliterator(), false)
                     .filter(packet -> packet.message().equals(proposal))
                     .findFirst();
@@ -102,27 +108,31 @@ public interface VoteInvariants {
             implements Conjunction {
         @Override
         public List<Part> parts() {
-            boolean own = sent.source().equals(sender.id());
+            boolean isSender = sent.source().equals(sender.id());
             var acceptor = sender.state().acceptor();
-            var cast = sent.message();
-            boolean logged = cast.opn() >= acceptor.logTruncationPoint();
+            var sentVote = sent.message();
+            boolean isSlotInLog = sentVote.opn() >= acceptor.logTruncationPoint();
             return List.of(
                     implies(
                             "it takes part in the ballot",
-                            own,
-                            () -> cast.bal().isAtMost(acceptor.maxBal())),
-                    implies("it keeps a vote as new", own && logged, () -> remembers(cast)));
+                            isSender,
+                            () -> sentVote.bal().isAtMost(acceptor.maxBal())),
+                    implies(
+                            "it keeps a vote as new",
+                            isSender && isSlotInLog,
+                            () -> storesVoteOrNewer(sentVote)));
         }
 
-        private boolean remembers(Message2b cast) {
-            return voteOf(sender, cast.opn())
-                    .filter(kept -> isAtLeastAsRecent(kept, cast))
+        private boolean storesVoteOrNewer(Message2b sentVote) {
+            return voteOf(sender, sentVote.opn())
+                    .filter(kept -> isAtLeastAsRecent(kept, sentVote))
                     .isPresent();
         }
 
-        private static boolean isAtLeastAsRecent(Vote kept, Message2b cast) {
-            return cast.bal().isBefore(kept.maxValueBal())
-                    || cast.bal().equals(kept.maxValueBal()) && cast.val().equals(kept.maxVal());
+        private static boolean isAtLeastAsRecent(Vote storedVote, Message2b sentVote) {
+            return sentVote.bal().isBefore(storedVote.maxValueBal())
+                    || sentVote.bal().equals(storedVote.maxValueBal())
+                            && sentVote.val().equals(storedVote.maxVal());
         }
     }
 
@@ -135,10 +145,11 @@ public interface VoteInvariants {
             var after = acceptor.after().acceptor().votes();
             return before.equals(after)
                     || before.entrySet().stream()
-                            .allMatch(it -> unchanged(it.getValue(), after.get(it.getKey())));
+                            .allMatch(it ->
+                                    keepsValueInBallot(it.getValue(), after.get(it.getKey())));
         }
 
-        private static boolean unchanged(Vote before, @Nullable Vote after) {
+        private static boolean keepsValueInBallot(Vote before, @Nullable Vote after) {
             return after == null
                     || !before.maxValueBal().equals(after.maxValueBal())
                     || before.maxVal().equals(after.maxVal());
@@ -154,11 +165,13 @@ public interface VoteInvariants {
             if (!sent.source().equals(sender.id())) return true;
             var acceptor = sender.state().acceptor();
             var bal = sent.message().bal();
-            var now = voteOf(sender, opn);
+            var currentVote = voteOf(sender, opn);
             return bal.isAtMost(acceptor.maxBal())
                     && (opn < acceptor.logTruncationPoint()
-                            || now.equals(voteOf(sent.message(), opn))
-                            || now.filter(vote -> bal.isAtMost(vote.maxValueBal())).isPresent());
+                            || currentVote.equals(voteOf(sent.message(), opn))
+                            || currentVote
+                                    .filter(vote -> bal.isAtMost(vote.maxValueBal()))
+                                    .isPresent());
         }
     }
 
@@ -168,11 +181,11 @@ public interface VoteInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            var cast = vote.message();
+            var sentVote = vote.message();
             return !promise.source().equals(vote.source())
-                    || cast.opn() < promise.message().logTruncationPoint()
-                    || voteOf(promise.message(), cast.opn()).isPresent()
-                    || promise.message().bal().isAtMost(cast.bal());
+                    || sentVote.opn() < promise.message().logTruncationPoint()
+                    || voteOf(promise.message(), sentVote.opn()).isPresent()
+                    || promise.message().bal().isAtMost(sentVote.bal());
         }
     }
 
@@ -181,13 +194,13 @@ public interface VoteInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            var cast = vote.message();
-            var reported = voteOf(promise.message(), cast.opn());
+            var sentVote = vote.message();
+            var reportedVote = voteOf(promise.message(), sentVote.opn());
             return !promise.source().equals(vote.source())
-                    || reported.isEmpty()
-                    || promise.message().bal().isAtMost(cast.bal())
-                    || cast.bal().isBefore(reported.get().maxValueBal())
-                    || reported.get().equals(new Vote(cast.bal(), cast.val()));
+                    || reportedVote.isEmpty()
+                    || promise.message().bal().isAtMost(sentVote.bal())
+                    || sentVote.bal().isBefore(reportedVote.get().maxValueBal())
+                    || reportedVote.get().equals(new Vote(sentVote.bal(), sentVote.val()));
         }
     }
 
@@ -206,7 +219,7 @@ public interface VoteInvariants {
         @Override
         public boolean holds() {
             return promise.message().votes().entrySet().stream()
-                    .allMatch(it -> proposed(sent, it.getKey(), it.getValue()));
+                    .allMatch(it -> wasProposed(sent, it.getKey(), it.getValue()));
         }
     }
 
@@ -215,12 +228,12 @@ public interface VoteInvariants {
             Packets<Message2b> votes, Packet<Message2a> sent, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            var later = sent.message();
-            return QuorumOf2bs.among(votes, bounds.quorum())
+            var laterProposal = sent.message();
+            return QuorumOf2bs.findQuorums(votes, bounds.quorum())
                     .map(QuorumOf2bs::vote)
-                    .filter(chosen -> chosen.opn() == later.opn())
-                    .filter(chosen -> chosen.bal().isBefore(later.bal()))
-                    .allMatch(chosen -> chosen.val().equals(later.val()));
+                    .filter(chosen -> chosen.opn() == laterProposal.opn())
+                    .filter(chosen -> chosen.bal().isBefore(laterProposal.bal()))
+                    .allMatch(chosen -> chosen.val().equals(laterProposal.val()));
         }
     }
 
@@ -229,7 +242,7 @@ public interface VoteInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            return QuorumOf2bs.among(votes, bounds.quorum())
+            return QuorumOf2bs.findQuorums(votes, bounds.quorum())
                             .map(QuorumOf2bs::vote)
                             .filter(chosen -> chosen.opn() == opn)
                             .map(Message2b::val)
@@ -247,7 +260,7 @@ public interface VoteInvariants {
         return Optional.ofNullable(promise.votes().get(opn));
     }
 
-    private static boolean proposed(Packets<Message2a> sent, long opn, Vote vote) {
+    private static boolean wasProposed(Packets<Message2a> sent, long opn, Vote vote) {
         var proposal = new Message2a(vote.maxValueBal(), opn, vote.maxVal());
         return sent.messages().anyMatch(proposal::equals);
     }

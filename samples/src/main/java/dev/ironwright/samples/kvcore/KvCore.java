@@ -91,15 +91,15 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
             return owners.getOrDefault(key, HostId.of(Host.class, 0));
         }
 
-        int lastFrom(HostId source) {
+        int lastSeqnoFrom(HostId source) {
             return received.getOrDefault(source, 0);
         }
 
-        Channel to(HostId destination) {
+        Channel channelTo(HostId destination) {
             return channels.getOrDefault(destination, new Channel(0, Map.of()));
         }
 
-        Host assigning(Delegate range, HostId owner, Bounds bounds) {
+        Host withOwner(Delegate range, HostId owner, Bounds bounds) {
             return with(
                     Host::owners, mapOf(bounds.keys(), k -> range.covers(k) ? owner : owner(k)));
         }
@@ -107,9 +107,9 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
 
     @Override
     public Setup setup(Bounds bounds) {
-        var empty = new Host(Map.of(), Map.of(), Map.of(), Map.of());
+        var initialHost = new Host(Map.of(), Map.of(), Map.of(), Map.of());
         return new Setup()
-                .hosts(Host.class, bounds.hosts(), _ -> Outcome.to(empty))
+                .hosts(Host.class, bounds.hosts(), _ -> Outcome.to(initialHost))
                 .ghost(new Written(Map.of()))
                 .over(Network.UNORDERED_DUPLICATING)
                 .mayStop();
@@ -119,7 +119,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
     public record Put(int key, int value) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (!self.owner(key).equals(at.self())) return skip("is not the owner");
+            if (!self.owner(key).equals(at.self())) return skip("does not own the key");
             return to(self.with(Host::table, put(self.table, key, value)));
         }
     }
@@ -128,7 +128,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
     public record Remove(int key) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (!self.owner(key).equals(at.self())) return skip("is not the owner");
+            if (!self.owner(key).equals(at.self())) return skip("does not own the key");
             return to(self.with(Host::table, remove(self.table, key)));
         }
     }
@@ -139,20 +139,20 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
             if (low > high || host.equals(at.self())) return skip("no key would change owner");
-            var channel = self.to(host);
+            var channel = self.channelTo(host);
             if (channel.last == bounds.maxSeqno) return skip("has used all sequence numbers");
             int seqno = channel.last + 1;
-            var moved = restrict(self.table, key -> low <= key && key <= high);
-            var message = new Delegate(seqno, low, high, moved);
+            var movedEntries = restrict(self.table, key -> low <= key && key <= high);
+            var message = new Delegate(seqno, low, high, movedEntries);
             if (!bounds.keys().stream()
                     .filter(message::covers)
                     .allMatch(key -> self.owner(key).equals(at.self()))) {
                 return skip("does not own the range");
             }
-            var sending = new Channel(seqno, put(channel.unacked, seqno, message));
-            return to(self.assigning(message, host, bounds)
+            var nextChannel = new Channel(seqno, put(channel.unacked, seqno, message));
+            return to(self.withOwner(message, host, bounds)
                             .with(Host::table, restrict(self.table, key -> !message.covers(key)))
-                            .with(Host::channels, put(self.channels, host, sending)))
+                            .with(Host::channels, put(self.channels, host, nextChannel)))
                     .send(host, message);
         }
     }
@@ -162,12 +162,12 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
         @Override
         public Outcome<Host> step(Host self, Packet<Delegate> in, Local at) {
             var message = in.message();
-            int last = self.lastFrom(in.source());
+            int last = self.lastSeqnoFrom(in.source());
             if (message.seqno > last + 1) return skip("an earlier message is missing");
             if (message.seqno <= last) return to(self).send(in.source(), new Ack(message.seqno));
             var table = new HashMap<>(self.table);
             table.putAll(message.table);
-            return to(self.assigning(message, at.self(), bounds)
+            return to(self.withOwner(message, at.self(), bounds)
                             .with(Host::table, Map.copyOf(table))
                             .with(Host::received, put(self.received, in.source(), message.seqno)))
                     .send(in.source(), new Ack(message.seqno));
@@ -178,11 +178,11 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
     public record ReceiveAck() implements Receive<Host, Ack> {
         @Override
         public Outcome<Host> step(Host self, Packet<Ack> in, Local at) {
-            var channel = self.to(in.source());
-            var rest =
+            var channel = self.channelTo(in.source());
+            var nextChannel =
                     new Channel(
                             channel.last, restrict(channel.unacked, n -> n > in.message().seqno));
-            return to(self.with(Host::channels, put(self.channels, in.source(), rest)));
+            return to(self.with(Host::channels, put(self.channels, in.source(), nextChannel)));
         }
     }
 
@@ -192,7 +192,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
             var move = to(self);
-            for (var message : self.to(host).unacked.values()) {
+            for (var message : self.channelTo(host).unacked.values()) {
                 move = move.send(host, message);
             }
             return move;
@@ -204,10 +204,11 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
     }
 
     static boolean isUnreceived(Packet<Delegate> packet, Hosts<Host> hosts) {
-        return packet.message().seqno > hosts.state(packet.destination()).lastFrom(packet.source());
+        return packet.message().seqno
+                > hosts.state(packet.destination()).lastSeqnoFrom(packet.source());
     }
 
-    static boolean carries(Packet<Delegate> packet, int key, Hosts<Host> hosts) {
+    static boolean carriesKeyInFlight(Packet<Delegate> packet, int key, Hosts<Host> hosts) {
         return packet.message().covers(key) && isUnreceived(packet, hosts);
     }
 
@@ -217,7 +218,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
         @Override
         public boolean holds() {
             return hosts.stream().anyMatch(host -> owns(host, key))
-                    || sent.stream().anyMatch(packet -> carries(packet, key, hosts));
+                    || sent.stream().anyMatch(packet -> carriesKeyInFlight(packet, key, hosts));
         }
     }
 
@@ -234,7 +235,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            return !carries(packet, key, hosts)
+            return !carriesKeyInFlight(packet, key, hosts)
                     || hosts.stream().noneMatch(host -> owns(host, key));
         }
     }
@@ -245,7 +246,9 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            return !carries(one, key, hosts) || !carries(other, key, hosts) || one.equals(other);
+            return !carriesKeyInFlight(one, key, hosts)
+                    || !carriesKeyInFlight(other, key, hosts)
+                    || one.equals(other);
         }
     }
 
@@ -254,7 +257,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            var unacked = hosts.state(packet.source()).to(packet.destination()).unacked;
+            var unacked = hosts.state(packet.source()).channelTo(packet.destination()).unacked;
             return !isUnreceived(packet, hosts) || unacked.containsKey(packet.message().seqno);
         }
     }
@@ -289,7 +292,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            return !carries(packet, key, hosts)
+            return !carriesKeyInFlight(packet, key, hosts)
                     || Objects.equals(packet.message().table.get(key), all.map().get(key));
         }
     }

@@ -57,7 +57,7 @@ import dev.ironwright.samples.kvcore.KvCore.UnreceivedIsKept;
         uses = {CarriedIsUnowned.class, OwnerHasTheValue.class, KvCoreLemmas.UnackedWasSent.class})
 interface KvCoreLemmas {
 
-    private static boolean haveSameNumber(Packet<Delegate> one, Packet<Delegate> other) {
+    private static boolean sameChannelAndSeqno(Packet<Delegate> one, Packet<Delegate> other) {
         return one.source().equals(other.source())
                 && one.destination().equals(other.destination())
                 && one.message().seqno() == other.message().seqno();
@@ -69,7 +69,7 @@ interface KvCoreLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            return sender.state().to(host).unacked().values().stream()
+            return sender.state().channelTo(host).unacked().values().stream()
                     .allMatch(it ->
                             sent.stream().anyMatch(new Packet<>(sender.id(), host, it)::equals));
         }
@@ -81,7 +81,7 @@ interface KvCoreLemmas {
         @Override
         public boolean holds() {
             return packet.message().seqno()
-                    <= hosts.state(packet.source()).to(packet.destination()).last();
+                    <= hosts.state(packet.source()).channelTo(packet.destination()).last();
         }
     }
 
@@ -90,8 +90,8 @@ interface KvCoreLemmas {
     record ReceivedWasSent(At<Host> sender, At<Host> receiver) implements Invariant {
         @Override
         public boolean holds() {
-            return receiver.state().lastFrom(sender.id())
-                    <= sender.state().to(receiver.id()).last();
+            return receiver.state().lastSeqnoFrom(sender.id())
+                    <= sender.state().channelTo(receiver.id()).last();
         }
     }
 
@@ -100,7 +100,8 @@ interface KvCoreLemmas {
     record AckedWasReceived(Packet<Ack> ack, Hosts<Host> hosts) implements Invariant {
         @Override
         public boolean holds() {
-            return ack.message().seqno() <= hosts.state(ack.source()).lastFrom(ack.destination());
+            return ack.message().seqno()
+                    <= hosts.state(ack.source()).lastSeqnoFrom(ack.destination());
         }
     }
 
@@ -109,7 +110,7 @@ interface KvCoreLemmas {
     record NumbersAreUnique(Packet<Delegate> one, Packet<Delegate> other) implements Invariant {
         @Override
         public boolean holds() {
-            return !haveSameNumber(one, other) || one.equals(other);
+            return !sameChannelAndSeqno(one, other) || one.equals(other);
         }
     }
 
@@ -120,9 +121,9 @@ interface KvCoreLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            return !KvCore.carries(one, key, hosts)
-                    || !KvCore.carries(other, key, hosts)
-                    || haveSameNumber(one, other);
+            return !KvCore.carriesKeyInFlight(one, key, hosts)
+                    || !KvCore.carriesKeyInFlight(other, key, hosts)
+                    || sameChannelAndSeqno(one, other);
         }
     }
 

@@ -22,16 +22,16 @@ public final class MapSpec implements Specification<KvCore.Bounds> {
     /// Sets the value of a key.
     public record Write(int key, int value) implements SharedAction<State> {
         @Override
-        public Outcome<State> step(State all) {
-            return to(new State(Values.put(all.map, key, value)));
+        public Outcome<State> step(State state) {
+            return to(new State(Values.put(state.map, key, value)));
         }
     }
 
     /// Removes the value of a key.
     public record Delete(int key) implements SharedAction<State> {
         @Override
-        public Outcome<State> step(State all) {
-            return to(new State(Values.remove(all.map, key)));
+        public Outcome<State> step(State state) {
+            return to(new State(Values.remove(state.map, key)));
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 ///
 /// A process broadcasts a timestamped request. It enters the critical section when all others
 /// have acknowledged the request and it knows of no earlier one.
-@CompatibleCode(current = "469a13deca81134e", earlier = "705a5c240b3b4f61")
+@CompatibleCode(current = "93bf36cc37b3b8db", earlier = "705a5c240b3b4f61")
 public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
 
     /// The bounds of the search.
@@ -31,11 +31,12 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
             implements Copyable<Node> {
 
         /// Whether no other request is older; the lower process index breaks ties.
-        boolean isFirst(int me) {
+        boolean hasOldestRequest(int ownIndex) {
             for (int other = 0; other < requests.size(); other++) {
                 int time = requests.get(other);
-                if (other == me || time == 0) continue;
-                if (time < requests.get(me) || time == requests.get(me) && other < me) return false;
+                if (other == ownIndex || time == 0) continue;
+                if (time < requests.get(ownIndex)
+                        || time == requests.get(ownIndex) && other < ownIndex) return false;
             }
             return true;
         }
@@ -106,7 +107,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         public Outcome<Node> step(Node self, Local at) {
             if (self.critical) return skip("is in the critical section");
             if (self.acknowledged.contains(false)) return skip("waits for acknowledgements");
-            if (!self.isFirst(at.index())) return skip("another request is older");
+            if (!self.hasOldestRequest(at.index())) return skip("another request is older");
             return to(self.with(Node::critical, true));
         }
     }
@@ -144,7 +145,8 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
     public record InsideInOrder(At<Node> inside) implements Invariant {
         @Override
         public boolean holds() {
-            return !inside.state().critical() || inside.state().isFirst(inside.id().index());
+            return !inside.state().critical()
+                    || inside.state().hasOldestRequest(inside.id().index());
         }
     }
 

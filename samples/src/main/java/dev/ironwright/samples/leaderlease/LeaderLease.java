@@ -11,7 +11,7 @@ import java.util.Optional;
 /// another only after it has expired on the arbiter's clock. A leader steps down early by the
 /// maximum skew, in case its clock is slow. No revocation message is needed, so the protocol is
 /// safe under network partitions.
-@CompatibleCode(current = "e52d92b8694ca8c4", earlier = "f42ece218266475f")
+@CompatibleCode(current = "6a6986ed0bec9da0", earlier = "f42ece218266475f")
 public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
 
     /// The bounds of the search.
@@ -28,7 +28,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
             @Default("false") boolean fair) {
 
         /// When a server with this lease stops leading, by its own clock.
-        int lastsUntil(Lease lease) {
+        int stepDownTick(Lease lease) {
             return lease.until - skew;
         }
 
@@ -72,10 +72,10 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         @Override
         public Outcome<Arbiter> step(Arbiter self, Local at) {
             boolean changesHolder = !self.leader.equals(Optional.of(server));
-            if (changesHolder && now.tick() < self.until)
-                return skip("another server has the lead");
-            int until = now.tick() + bounds.length;
-            return to(new Arbiter(Optional.of(server), until)).send(server, new Lease(until));
+            if (changesHolder && now.tick() < self.until) return skip("another lease is active");
+            int expiryTick = now.tick() + bounds.length;
+            return to(new Arbiter(Optional.of(server), expiryTick))
+                    .send(server, new Lease(expiryTick));
         }
     }
 
@@ -83,15 +83,16 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
     public record Lead(Clock now, Bounds bounds) implements Receive<Server, Lease> {
         @Override
         public Outcome<Server> step(Server self, Packet<Lease> in, Local at) {
-            if (in.message().until() <= self.lease.until) return skip("knows this lease");
-            if (now.tick() >= bounds.lastsUntil(in.message())) return skip("the lease is over");
+            if (in.message().until() <= self.lease.until) return skip("the lease is not newer");
+            if (now.tick() >= bounds.stepDownTick(in.message()))
+                return skip("the lease has expired");
             return to(new Server(in.message()));
         }
     }
 
-    private static boolean leads(At<Server> server, Environment environment, Bounds bounds) {
+    private static boolean isLeader(At<Server> server, Environment environment, Bounds bounds) {
         int now = environment.clock(server.id()).tick();
-        return now < bounds.lastsUntil(server.state().lease());
+        return now < bounds.stepDownTick(server.state().lease());
     }
 
     /// No two servers lead at once.
@@ -100,8 +101,8 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
         @Override
         public boolean holds() {
             return one.id().equals(other.id())
-                    || !leads(one, now, bounds)
-                    || !leads(other, now, bounds);
+                    || !isLeader(one, now, bounds)
+                    || !isLeader(other, now, bounds);
         }
     }
 
@@ -111,17 +112,19 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
             implements Chain {
         @Override
         public List<Link> links() {
-            boolean runs = !reached() && until() <= bounds.lastTick;
-            return List.of(link("the lease runs", runs).within(bounds.length, lease.destination()));
+            boolean isLeaseActive = !reached() && stepDownTick() <= bounds.lastTick;
+            return List.of(
+                    link("the lease runs", isLeaseActive)
+                            .within(bounds.length, lease.destination()));
         }
 
         @Override
         public boolean reached() {
-            return now.clock(lease.destination()).tick() >= until();
+            return now.clock(lease.destination()).tick() >= stepDownTick();
         }
 
-        private int until() {
-            return bounds.lastsUntil(lease.message());
+        private int stepDownTick() {
+            return bounds.stepDownTick(lease.message());
         }
     }
 
@@ -133,12 +136,12 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
             implements Chain {
         @Override
         public List<Link> links() {
-            int until = lease.message().until();
-            boolean free = now.clock(arbiter.id()).tick() >= until;
+            int expiryTick = lease.message().until();
+            boolean hasExpired = now.clock(arbiter.id()).tick() >= expiryTick;
             return List.of(
-                    link("the lease runs", !free && until <= bounds.lastTick)
+                    link("the lease runs", !hasExpired && expiryTick <= bounds.lastTick)
                             .within(bounds.length, arbiter.id()),
-                    link("the lead is free", free).by(Lend.class, arbiter.id()));
+                    link("the lead is free", hasExpired).by(Lend.class, arbiter.id()));
         }
 
         @Override
@@ -156,7 +159,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
             return !now.connects(old.id(), leader.id())
                     && old.state().lease().until() > 0
                     && old.state().lease().until() < leader.state().lease().until()
-                    && leads(leader, now, bounds);
+                    && isLeader(leader, now, bounds);
         }
     }
 

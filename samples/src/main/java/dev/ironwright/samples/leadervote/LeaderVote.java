@@ -11,7 +11,7 @@ import java.util.Set;
 ///
 /// Each voter has one vote, which it persists before replying, so that it cannot vote twice
 /// after a crash. Packets may be lost or duplicated.
-@CompatibleCode(current = "84eb51ee593154f2", earlier = "64a2f01a822684f4")
+@CompatibleCode(current = "beca2d2ef72847af", earlier = "64a2f01a822684f4")
 public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
 
     /// The bounds of the search.
@@ -56,7 +56,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
     public Setup setup(Bounds bounds) {
         return new Setup()
                 .hosts(Candidate.class, bounds.candidates, at -> Outcome.to(newCandidate()))
-                .hosts(Voter.class, bounds.voters, at -> Outcome.to(undecided()))
+                .hosts(Voter.class, bounds.voters, at -> Outcome.to(newVoter()))
                 .faults(
                         new Faults()
                                 .crashes(Voter.class, bounds.crashes, Voter::afterCrash)
@@ -71,7 +71,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
         return new Candidate(false, Set.of());
     }
 
-    private static Voter undecided() {
+    private static Voter newVoter() {
         return new Voter(Optional.empty(), false);
     }
 
@@ -79,7 +79,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
     public record Stand() implements HostAction<Candidate> {
         @Override
         public Outcome<Candidate> step(Candidate self, Local at) {
-            if (self.asked) return skip("has requested votes");
+            if (self.asked) return skip("has already requested votes");
             return to(new Candidate(true, self.votes)).broadcast(at.hosts(Voter.class), new Ask());
         }
     }
@@ -103,7 +103,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
         }
     }
 
-    private static boolean leads(At<Candidate> candidate, Bounds bounds) {
+    private static boolean isLeader(At<Candidate> candidate, Bounds bounds) {
         return bounds.isMajority(candidate.state().votes().size());
     }
 
@@ -112,7 +112,9 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            return one.id().equals(other.id()) || !leads(one, bounds) || !leads(other, bounds);
+            return one.id().equals(other.id())
+                    || !isLeader(one, bounds)
+                    || !isLeader(other, bounds);
         }
     }
 
@@ -129,7 +131,7 @@ public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
     public record SomebodyLeads(At<Candidate> candidate, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
-            return leads(candidate, bounds);
+            return isLeader(candidate, bounds);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.StreamSupport;
 ///
 /// Each transfer carries an increasing epoch number, so that hosts can reject stale transfers.
 /// The lock is safe even though the network may lose, duplicate, delay and reorder packets.
-@CompatibleCode(current = "da1f4ab5fdd22497", earlier = "a26c261cb5e581cf")
+@CompatibleCode(current = "f748c3e31e43d3d8", earlier = "a26c261cb5e581cf")
 public final class Lock implements Protocol<Lock.Bounds> {
 
     /// The bounds of the search.
@@ -32,7 +32,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
 
         /// The possible values of a host's epoch.
-        public List<Long> epochsOrNone() {
+        public List<Long> epochsFromZero() {
             return LongStream.rangeClosed(0, lastEpoch).boxed().toList();
         }
 
@@ -48,7 +48,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
     /// A host on the ring.
     ///
     /// @param epoch the epoch in which it last held the lock; 0 when it never did
-    public record Host(boolean held, @In("epochsOrNone") long epoch) {}
+    public record Host(boolean held, @In("epochsFromZero") long epoch) {}
 
     /// The messages of the protocol.
     public sealed interface LockMessage extends Message {}
@@ -70,13 +70,13 @@ public final class Lock implements Protocol<Lock.Bounds> {
         /// The lock moves when it is sent for the next epoch, not when it arrives.
         @Override
         public History after(HostStep step) {
-            var all = holders;
+            var newHolders = holders;
             for (var packet : step.sent()) {
-                if (packet.message().equals(new Transfer(all.size() + 1))) {
-                    all = append(all, packet.destination());
+                if (packet.message().equals(new Transfer(newHolders.size() + 1))) {
+                    newHolders = append(newHolders, packet.destination());
                 }
             }
-            return new History(all);
+            return new History(newHolders);
         }
 
         /// Whether this host was given the lock in this epoch.
@@ -89,7 +89,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
 
     @Override
     public Setup setup(Bounds bounds) {
-        var ring =
+        var setup =
                 new Setup()
                         .hosts(
                                 Host.class,
@@ -101,7 +101,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
                                                         : new Host(false, 0)))
                         .ghost(new History(List.of(HostId.of(Host.class, 0))))
                         .over(Network.UNORDERED_DUPLICATING);
-        return bounds.fair ? ring.weaklyFair(Grant.class).fairDelivery() : ring;
+        return bounds.fair ? setup.weaklyFair(Grant.class).fairDelivery() : setup;
     }
 
     /// The holder hands the lock to its neighbour on the ring.
@@ -162,15 +162,15 @@ public final class Lock implements Protocol<Lock.Bounds> {
             boolean held = host.state().held();
             long epoch = host.state().epoch();
             return List.of(
-                    implies("the holder knows the epoch", held, () -> isNewest(epoch)),
-                    implies("the holder is the last one", held, () -> isLast(host.id())));
+                    implies("the holder knows the epoch", held, () -> isLatestEpoch(epoch)),
+                    implies("the holder is the last one", held, () -> isLastHolder(host.id())));
         }
 
-        private boolean isNewest(long epoch) {
+        private boolean isLatestEpoch(long epoch) {
             return epoch == history.holders().size();
         }
 
-        private boolean isLast(HostId host) {
+        private boolean isLastHolder(HostId host) {
             return history.holders().getLast().equals(host);
         }
     }
@@ -226,7 +226,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
                 var sender = all.all().get(i);
                 var receiver = all.all().get(i + 1).id();
                 int epoch = i + 1;
-                var inFlight = last() == epoch && all.states().noneMatch(Host::held);
+                var inFlight = maxEpoch() == epoch && all.states().noneMatch(Host::held);
                 links.add(
                         link(
                                         "host %d holds it".formatted(i),
@@ -245,7 +245,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
             return host.state().epoch() > 0;
         }
 
-        private long last() {
+        private long maxEpoch() {
             return all.states().mapToLong(Host::epoch).max().orElseThrow();
         }
     }

@@ -63,11 +63,14 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
     @Override
     public Setup setup(Bounds bounds) {
         return new Setup()
-                .hosts(Host.class, bounds.hosts(), at -> Outcome.to(start(at.index(), bounds)))
+                .hosts(
+                        Host.class,
+                        bounds.hosts(),
+                        at -> Outcome.to(initialHost(at.index(), bounds)))
                 .over(Network.UNORDERED_DUPLICATING);
     }
 
-    private static Host start(int host, Bounds bounds) {
+    private static Host initialHost(int host, Bounds bounds) {
         var first = host == 0 ? new Tenure(true, 1) : new Tenure(false, 0);
         return new Host(Collections.nCopies(bounds.locks(), first));
     }
@@ -80,9 +83,9 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
             if (!self.holds(lock)) return skip("does not hold the lock");
             int epoch = self.locks.get(lock).epoch();
             if (epoch >= bounds.epochs()) return skip("this is the last epoch");
-            var to = at.role().get((at.index() + distance) % at.role().size());
+            var receiver = at.role().get((at.index() + distance) % at.role().size());
             return to(new Host(replace(self.locks, lock, new Tenure(false, epoch))))
-                    .send(to, new Transfer(lock, epoch + 1));
+                    .send(receiver, new Transfer(lock, epoch + 1));
         }
     }
 

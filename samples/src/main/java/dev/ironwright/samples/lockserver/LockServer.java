@@ -21,7 +21,7 @@ import dev.ironwright.protocols.When;
 /// A server grants one lock to its clients, over a network that delivers each packet once.
 ///
 /// `MutualExclusion` is true but not inductive: `infer lock-server` finds the missing lemmas.
-@CompatibleCode(current = "1a9725340399acf1", earlier = "cf6a5dcef3d2ccf2")
+@CompatibleCode(current = "06f831c62ee29e43", earlier = "cf6a5dcef3d2ccf2")
 public final class LockServer implements Protocol<LockServer.Bounds> {
 
     ///
@@ -70,7 +70,7 @@ public final class LockServer implements Protocol<LockServer.Bounds> {
     public record Ask() implements HostAction<Client> {
         @Override
         public Outcome<Client> step(Client self, Local at) {
-            if (self.stage != Stage.IDLE) return skip("has asked already");
+            if (self.stage != Stage.IDLE) return skip("has already requested the lock");
             return to(new Client(Stage.WAITING)).send(at.host(Server.class), new Request());
         }
     }

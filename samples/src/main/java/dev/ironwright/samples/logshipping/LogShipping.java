@@ -76,8 +76,8 @@ public final class LogShipping implements Protocol<LogShipping.Bounds> {
     public record SendAgain() implements Receive<Primary, Missing> {
         @Override
         public Outcome<Primary> step(Primary self, Packet<Missing> in, Local at) {
-            int place = in.message().place();
-            return to(self).send(in.source(), new Entry(place, self.log.get(place)));
+            int index = in.message().place();
+            return to(self).send(in.source(), new Entry(index, self.log.get(index)));
         }
     }
 

@@ -20,7 +20,7 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
             @Default("2") @Range(min = 1, max = 1000) int boat) {
 
         /// How many of a kind may go aboard.
-        public List<Integer> seats() {
+        public List<Integer> passengerCounts() {
             return range(0, boat);
         }
     }
@@ -43,27 +43,35 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
         return new Setup().shared(new River(bounds.missionaries, bounds.cannibals, Bank.FIRST));
     }
 
-    private static boolean outnumbered(int missionaries, int cannibals) {
+    private static boolean areOutnumbered(int missionaries, int cannibals) {
         return missionaries > 0 && missionaries < cannibals;
     }
 
     /// The boat carries some people to the other bank.
-    public record Cross(@In("seats") int missionaries, @In("seats") int cannibals, Bounds bounds)
+    public record Cross(
+            @In("passengerCounts") int missionaries,
+            @In("passengerCounts") int cannibals,
+            Bounds bounds)
             implements SharedAction<River> {
         @Override
         public Outcome<River> step(River river) {
             if (missionaries + cannibals == 0) return skip("the boat is empty");
             if (missionaries + cannibals > bounds.boat) return skip("the boat is too small");
-            int leaving = river.boat == Bank.FIRST ? 1 : -1;
-            int m = river.missionaries - leaving * missionaries;
-            int c = river.cannibals - leaving * cannibals;
-            if (m < 0 || m > bounds.missionaries) return skip("too few missionaries are here");
-            if (c < 0 || c > bounds.cannibals) return skip("too few cannibals are here");
-            if (outnumbered(m, c)) return skip("missionaries would be eaten on the first bank");
-            if (outnumbered(bounds.missionaries - m, bounds.cannibals - c)) {
+            int direction = river.boat == Bank.FIRST ? 1 : -1;
+            int firstBankMissionaries = river.missionaries - direction * missionaries;
+            int firstBankCannibals = river.cannibals - direction * cannibals;
+            if (firstBankMissionaries < 0 || firstBankMissionaries > bounds.missionaries)
+                return skip("too few missionaries to board");
+            if (firstBankCannibals < 0 || firstBankCannibals > bounds.cannibals)
+                return skip("too few cannibals to board");
+            if (areOutnumbered(firstBankMissionaries, firstBankCannibals))
+                return skip("missionaries would be eaten on the first bank");
+            if (areOutnumbered(
+                    bounds.missionaries - firstBankMissionaries,
+                    bounds.cannibals - firstBankCannibals)) {
                 return skip("missionaries would be eaten on the second bank");
             }
-            return to(new River(m, c, river.boat.opposite()));
+            return to(new River(firstBankMissionaries, firstBankCannibals, river.boat.opposite()));
         }
     }
 

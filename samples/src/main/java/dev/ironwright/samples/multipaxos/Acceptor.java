@@ -6,5 +6,5 @@ package dev.ironwright.samples.multipaxos;
 /// @param votes its latest vote in each slot
 public record Acceptor(int promised, Votes votes) {
 
-    static final Acceptor NEW = new Acceptor(0, Votes.NONE);
+    static final Acceptor INITIAL = new Acceptor(0, Votes.NONE);
 }

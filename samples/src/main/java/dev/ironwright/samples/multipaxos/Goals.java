@@ -16,7 +16,7 @@ interface Goals {
     }
 
     /// A leader re-proposes a command that originated with another leader.
-    @When("leadersAlternate")
+    @When("canChangeLeader")
     record VoteIsCarriedOver(Packet<Accept> proposal) implements Reachable {
         @Override
         public boolean holds() {
@@ -26,12 +26,12 @@ interface Goals {
     }
 
     /// A no-op fills a gap before a slot with a chosen command.
-    @When("gapsAreFilled")
+    @When("canLeaveLogGaps")
     record GapIsFilled(At<Learner> learner) implements Reachable {
         @Override
         public boolean holds() {
-            var learned = learner.state().learned();
-            return learned.get(1) == Command.NO_OP && learned.get(2) != null;
+            var learnedCommands = learner.state().learned();
+            return learnedCommands.get(1) == Command.NO_OP && learnedCommands.get(2) != null;
         }
     }
 }

@@ -14,18 +14,19 @@ import java.util.Set;
 /// @param next the next free slot, or 0 during phase 1
 public record Leader(int ballot, Set<HostId> promised, Votes votes, int next) {
 
-    static final Leader NEW = new Leader(0, Set.of(), Votes.NONE, 0);
+    static final Leader INITIAL = new Leader(0, Set.of(), Votes.NONE, 0);
 
     boolean leads() {
         return next > 0;
     }
 
-    Leader startBallot(int newer) {
-        return new Leader(newer, Set.of(), Votes.NONE, 0);
+    Leader startBallot(int newBallot) {
+        return new Leader(newBallot, Set.of(), Votes.NONE, 0);
     }
 
-    Leader recordPromise(HostId acceptor, Votes reported) {
-        return new Leader(ballot, plus(promised, acceptor), votes.newest(reported), 0);
+    Leader recordPromise(HostId acceptor, Votes reportedVotes) {
+        return new Leader(
+                ballot, plus(promised, acceptor), votes.mergeNewestVotes(reportedVotes), 0);
     }
 
     /// Returns the leader in phase 2, having proposed for all slots before this one.

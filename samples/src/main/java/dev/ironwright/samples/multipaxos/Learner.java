@@ -9,5 +9,5 @@ import java.util.Map;
 /// @param learned the commands known to be chosen, by slot
 public record Learner(Map<Integer, Command> learned) {
 
-    static final Learner NEW = new Learner(Map.of());
+    static final Learner INITIAL = new Learner(Map.of());
 }

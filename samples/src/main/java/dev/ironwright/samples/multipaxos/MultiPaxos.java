@@ -13,7 +13,7 @@ import java.util.List;
 /// majority has promised, the leader re-proposes the latest vote in each slot and fills gaps
 /// with no-ops. New commands then need only phase 2.
 @CompatibleCode(
-        current = "ba0763e4807b6752",
+        current = "717f75c2f5b65664",
         earlier = {"6dc37a632f4581c0", "798a2699f56709b3"})
 public final class MultiPaxos
         implements Protocol<MultiPaxos.Bounds>, PhaseOne, PhaseTwo, Safety, Goals, Pictures {
@@ -33,7 +33,7 @@ public final class MultiPaxos
             return range(1, lastSlot);
         }
 
-        int next(HostId leader, int ballot) {
+        int nextBallot(HostId leader, int ballot) {
             return ballot == 0 ? leader.index() + 1 : ballot + leaders;
         }
 
@@ -42,12 +42,12 @@ public final class MultiPaxos
         }
 
         /// True when a newer ballot can be another leader's.
-        public boolean leadersAlternate() {
+        public boolean canChangeLeader() {
             return leaders > 1 && lastBallot > 1;
         }
 
         /// True when a newer leader can find a gap.
-        public boolean gapsAreFilled() {
+        public boolean canLeaveLogGaps() {
             return lastSlot > 1 && lastBallot > 1;
         }
     }
@@ -55,9 +55,9 @@ public final class MultiPaxos
     @Override
     public Setup setup(Bounds bounds) {
         return new Setup()
-                .hosts(Leader.class, bounds.leaders(), _ -> Outcome.to(Leader.NEW))
-                .hosts(Acceptor.class, bounds.acceptors(), _ -> Outcome.to(Acceptor.NEW))
-                .hosts(Learner.class, 1, _ -> Outcome.to(Learner.NEW))
+                .hosts(Leader.class, bounds.leaders(), _ -> Outcome.to(Leader.INITIAL))
+                .hosts(Acceptor.class, bounds.acceptors(), _ -> Outcome.to(Acceptor.INITIAL))
+                .hosts(Learner.class, 1, _ -> Outcome.to(Learner.INITIAL))
                 .over(Network.UNORDERED_DUPLICATING)
                 .symmetric(Acceptor.class);
     }
@@ -66,7 +66,7 @@ public final class MultiPaxos
     public record BallotsUsed(At<Leader> leader, Bounds bounds) implements Final {
         @Override
         public boolean holds() {
-            return bounds.next(leader.id(), leader.state().ballot()) > bounds.lastBallot();
+            return bounds.nextBallot(leader.id(), leader.state().ballot()) > bounds.lastBallot();
         }
     }
 }

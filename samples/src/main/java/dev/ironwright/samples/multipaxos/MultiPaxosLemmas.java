@@ -62,17 +62,17 @@ interface MultiPaxosLemmas {
                 .allMatch(accept -> proposals.messages().anyMatch(accept::equals));
     }
 
-    private static boolean covers(Votes votes, Accepted vote) {
-        return votes.in(vote.slot()).stream().anyMatch(it -> it.ballot() >= vote.ballot());
+    private static boolean hasVoteAtLeastAsNew(Votes votes, Accepted vote) {
+        return votes.voteAt(vote.slot()).stream().anyMatch(it -> it.ballot() >= vote.ballot());
     }
 
-    private static boolean owns(HostId leader, int ballot, Bounds bounds) {
+    private static boolean ownsBallot(HostId leader, int ballot, Bounds bounds) {
         return Math.floorMod(ballot - 1, bounds.leaders()) == leader.index();
     }
 
     /// Returns true if no majority has voted, or can still vote, for another command in an earlier
     /// ballot.
-    private static boolean isSafe(
+    private static boolean isProposalSafe(
             Accept proposal, Hosts<Acceptor> acceptors, Packets<Accepted> votes, Bounds bounds) {
         return IntStream.range(0, proposal.ballot())
                 .noneMatch(ballot ->
@@ -105,7 +105,7 @@ interface MultiPaxosLemmas {
         public boolean holds() {
             return leader.state().ballot() == 0
                     ? leader.state().promised().isEmpty() && !leader.state().leads()
-                    : owns(leader.id(), leader.state().ballot(), bounds);
+                    : ownsBallot(leader.id(), leader.state().ballot(), bounds);
         }
     }
 
@@ -125,7 +125,7 @@ interface MultiPaxosLemmas {
         @Override
         public boolean holds() {
             var accept = proposal.message();
-            return !owns(leader.id(), accept.ballot(), bounds)
+            return !ownsBallot(leader.id(), accept.ballot(), bounds)
                     || accept.ballot() < leader.state().ballot()
                     || accept.ballot() == leader.state().ballot()
                             && accept.slot() < leader.state().next();
@@ -155,7 +155,7 @@ interface MultiPaxosLemmas {
         public boolean holds() {
             var voter = acceptors.state(vote.source());
             return vote.message().ballot() <= voter.promised()
-                    && covers(voter.votes(), vote.message());
+                    && hasVoteAtLeastAsNew(voter.votes(), vote.message());
         }
     }
 
@@ -216,7 +216,8 @@ interface MultiPaxosLemmas {
                             && votes.stream()
                                     .filter(vote -> vote.source().equals(acceptor.id()))
                                     .filter(vote -> vote.message().ballot() < self.ballot())
-                                    .allMatch(vote -> covers(self.votes(), vote.message()));
+                                    .allMatch(vote ->
+                                            hasVoteAtLeastAsNew(self.votes(), vote.message()));
         }
     }
 
@@ -259,7 +260,7 @@ interface MultiPaxosLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            return isSafe(proposal.message(), acceptors, votes, bounds);
+            return isProposalSafe(proposal.message(), acceptors, votes, bounds);
         }
     }
 }

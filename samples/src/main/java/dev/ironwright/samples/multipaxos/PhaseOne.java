@@ -15,7 +15,7 @@ interface PhaseOne {
     record StartBallot(MultiPaxos.Bounds bounds) implements HostAction<Leader> {
         @Override
         public Outcome<Leader> step(Leader self, Local at) {
-            int next = bounds.next(at.self(), self.ballot());
+            int next = bounds.nextBallot(at.self(), self.ballot());
             if (next > bounds.lastBallot()) return skip("has no ballot left");
             return to(self.startBallot(next))
                     .broadcast(at.hosts(Acceptor.class), new Prepare(next));
@@ -37,9 +37,10 @@ interface PhaseOne {
     record HearPromise() implements Receive<Leader, Promise> {
         @Override
         public Outcome<Leader> step(Leader self, Packet<Promise> in, Local at) {
-            if (in.message().ballot() != self.ballot()) return skip("this is not its ballot");
+            if (in.message().ballot() != self.ballot())
+                return skip("the promise is for another ballot");
             if (self.leads()) return skip("is already the leader");
-            if (self.promised().contains(in.source())) return skip("has heard this promise");
+            if (self.promised().contains(in.source())) return skip("already has this promise");
             return to(self.recordPromise(in.source(), in.message().votes()));
         }
     }
@@ -54,7 +55,7 @@ interface PhaseOne {
             int last = self.votes().lastSlot();
             var move = to(self.withNextSlot(last + 1));
             for (int slot = 1; slot <= last; slot++) {
-                var command = self.votes().in(slot).map(Vote::command).orElse(Command.NO_OP);
+                var command = self.votes().voteAt(slot).map(Vote::command).orElse(Command.NO_OP);
                 var accept = new Accept(self.ballot(), slot, command);
                 move = move.broadcast(at.hosts(Acceptor.class), accept);
             }

@@ -32,8 +32,8 @@ interface PhaseTwo {
             var accept = in.message();
             var vote = new Vote(accept.ballot(), accept.command());
             if (vote.ballot() < self.promised()) return skip("has promised a newer ballot");
-            if (self.votes().in(accept.slot()).equals(Optional.of(vote))) {
-                return skip("has cast this vote");
+            if (self.votes().voteAt(accept.slot()).equals(Optional.of(vote))) {
+                return skip("has already cast this vote");
             }
             var votes = new Votes(put(self.votes().bySlot(), accept.slot(), vote));
             return to(new Acceptor(vote.ballot(), votes))
@@ -53,13 +53,13 @@ interface PhaseTwo {
 
         @Override
         public Outcome<Learner> step(Learner self, Inbox<Accepted> in, Local at) {
-            if (self.learned().containsKey(slot)) return skip("has learned what is in this slot");
-            var chosen =
+            if (self.learned().containsKey(slot)) return skip("has already learned this slot");
+            var chosenVote =
                     in.messages()
                             .filter(vote -> bounds.isMajority(in.sources(vote::equals).size()))
                             .findFirst();
-            if (chosen.isEmpty()) return skip("no majority has voted in one ballot");
-            return to(new Learner(put(self.learned(), slot, chosen.get().command())));
+            if (chosenVote.isEmpty()) return skip("no majority has voted in one ballot");
+            return to(new Learner(put(self.learned(), slot, chosenVote.get().command())));
         }
     }
 }

@@ -50,10 +50,12 @@ interface Safety {
             implements Invariant {
         @Override
         public boolean holds() {
-            var newer = proposal.message();
+            var laterProposal = proposal.message();
             return votes.messages()
-                    .filter(vote -> vote.slot() == newer.slot() && vote.ballot() < newer.ballot())
-                    .filter(vote -> vote.command() != newer.command())
+                    .filter(vote ->
+                            vote.slot() == laterProposal.slot()
+                                    && vote.ballot() < laterProposal.ballot())
+                    .filter(vote -> vote.command() != laterProposal.command())
                     .noneMatch(vote -> isChosen(vote, votes, bounds));
         }
     }
@@ -73,8 +75,8 @@ interface Safety {
     record VotesAreProposed(Packet<Accepted> vote) implements Witnessed<Packet<Accept>> {
         @Override
         public Optional<Packet<Accept>> witness(Iterable<Packet<Accept>> proposals) {
-            var cast = vote.message();
-            var proposal = new Accept(cast.ballot(), cast.slot(), cast.command());
+            var sentVote = vote.message();
+            var proposal = new Accept(sentVote.ballot(), sentVote.slot(), sentVote.command());
             return StreamSupport.stream(proposals.spliterator(), false)
                     .filter(it -> it.message().equals(proposal))
                     .findFirst();
@@ -87,10 +89,10 @@ interface Safety {
             implements Invariant {
         @Override
         public boolean holds() {
-            var learned = learner.state().learned().get(slot);
-            return learned == null
+            var learnedCommand = learner.state().learned().get(slot);
+            return learnedCommand == null
                     || votes.messages()
-                            .filter(vote -> vote.slot() == slot && vote.command() == learned)
+                            .filter(vote -> vote.slot() == slot && vote.command() == learnedCommand)
                             .anyMatch(vote -> isChosen(vote, votes, bounds));
         }
     }
@@ -102,8 +104,8 @@ interface Safety {
             var before = acceptor.before();
             var after = acceptor.after();
             return after.promised() >= before.promised()
-                    && (after.votes().in(slot).equals(before.votes().in(slot))
-                            || after.votes().in(slot).map(Vote::ballot).orElse(0)
+                    && (after.votes().voteAt(slot).equals(before.votes().voteAt(slot))
+                            || after.votes().voteAt(slot).map(Vote::ballot).orElse(0)
                                     >= before.promised());
         }
     }
@@ -113,11 +115,12 @@ interface Safety {
     record PromiseIsTruthful(Packet<Promise> promise, Packet<Accepted> vote) implements Invariant {
         @Override
         public boolean holds() {
-            var cast = vote.message();
-            var reported = promise.message().votes().in(cast.slot()).map(Vote::ballot).orElse(0);
+            var sentVote = vote.message();
+            var reportedBallot =
+                    promise.message().votes().voteAt(sentVote.slot()).map(Vote::ballot).orElse(0);
             return !vote.source().equals(promise.source())
-                    || cast.ballot() >= promise.message().ballot()
-                    || cast.ballot() <= reported;
+                    || sentVote.ballot() >= promise.message().ballot()
+                    || sentVote.ballot() <= reportedBallot;
         }
     }
 
@@ -125,10 +128,10 @@ interface Safety {
     record NoGapIsLeft(Packet<Accept> proposal, int slot) implements Witnessed<Packet<Accept>> {
         @Override
         public Optional<Packet<Accept>> witness(Iterable<Packet<Accept>> proposals) {
-            int before = Math.min(slot, proposal.message().slot());
+            int earlierSlot = Math.min(slot, proposal.message().slot());
             return StreamSupport.stream(proposals.spliterator(), false)
                     .filter(it -> it.message().ballot() == proposal.message().ballot())
-                    .filter(it -> it.message().slot() == before)
+                    .filter(it -> it.message().slot() == earlierSlot)
                     .findFirst();
         }
     }

@@ -30,7 +30,7 @@ public record Votes(Map<Integer, Vote> bySlot) {
 
     static final Votes NONE = new Votes(Map.of());
 
-    Optional<Vote> in(int slot) {
+    Optional<Vote> voteAt(int slot) {
         return Optional.ofNullable(bySlot.get(slot));
     }
 
@@ -40,17 +40,17 @@ public record Votes(Map<Integer, Vote> bySlot) {
     }
 
     /// Merges two sets of votes, keeping the higher ballot in each slot.
-    Votes newest(Votes others) {
+    Votes mergeNewestVotes(Votes others) {
         var merged = bySlot;
         for (var entry : others.bySlot.entrySet()) {
             int slot = entry.getKey();
             var vote = entry.getValue();
-            merged = put(merged, slot, newer(in(slot).orElse(vote), vote));
+            merged = put(merged, slot, newerVote(voteAt(slot).orElse(vote), vote));
         }
         return new Votes(merged);
     }
 
-    private static Vote newer(Vote one, Vote other) {
+    private static Vote newerVote(Vote one, Vote other) {
         return one.ballot() >= other.ballot() ? one : other;
     }
 }

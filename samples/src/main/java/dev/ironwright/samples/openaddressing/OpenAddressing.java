@@ -61,23 +61,23 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             Place place, int key, int count, int slot, int free, int carried, List<Integer> fresh)
             implements Copyable<Adder> {
 
-        Adder at(Place next) {
+        Adder goTo(Place next) {
             return with(Adder::place, next);
         }
 
-        Adder at(Place next, int newCount, int newSlot) {
-            return new Adder(next, key, newCount, newSlot, 0, 0, fresh);
+        Adder goTo(Place next, int tableSize, int newSlot) {
+            return new Adder(next, key, tableSize, newSlot, 0, 0, fresh);
         }
 
-        Adder moving(Place next, int newSlot, int newFree, int taken) {
-            return new Adder(next, key, count, newSlot, newFree, taken, fresh);
+        Adder withMoveState(Place next, int newSlot, int newFreeSlot, int carriedKey) {
+            return new Adder(next, key, count, newSlot, newFreeSlot, carriedKey, fresh);
         }
 
         Adder added() {
             return new Adder(Place.UNLOCKING, key, count, slot, 0, 0, append(fresh, key));
         }
 
-        Adder next(int keys) {
+        Adder advanceToNextKey(int keys) {
             return key == keys
                     ? new Adder(Place.DONE, key, 0, 0, 0, 0, fresh)
                     : new Adder(Place.READING_COUNT, key == 1 ? keys : key - 1, 0, 0, 0, 0, fresh);
@@ -91,26 +91,26 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record Memory(List<Integer> slots, int count, boolean locked)
             implements Copyable<Memory> {
 
-        Memory storing(int slot, int key) {
+        Memory withKeyAt(int slot, int key) {
             return with(Memory::slots, replace(slots, slot, key));
         }
 
-        int at(int slot) {
+        int keyAt(int slot) {
             return slots.get(slot);
         }
 
         /// Probes from a slot, and returns the key's slot or its insertion point.
-        int find(int key, int from) {
+        int findSlot(int key, int from) {
             int slot = from;
-            while (at(slot) != 0 && at(slot) < key) {
+            while (keyAt(slot) != 0 && keyAt(slot) < key) {
                 slot++;
             }
             return slot;
         }
 
-        int empty(int from) {
+        int nextEmptySlot(int from) {
             int slot = from;
-            while (at(slot) != 0) {
+            while (keyAt(slot) != 0) {
                 slot++;
             }
             return slot;
@@ -140,8 +140,8 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             int home = homeSlot(self.key, bounds.keys(), memory.count);
             return switch (self.place) {
-                case READING_COUNT -> to(self.at(Place.LOOKING, memory.count, home));
-                case READING_COUNT_AGAIN -> to(self.at(Place.LOOKING_AGAIN, memory.count, home));
+                case READING_COUNT -> to(self.goTo(Place.LOOKING, memory.count, home));
+                case READING_COUNT_AGAIN -> to(self.goTo(Place.LOOKING_AGAIN, memory.count, home));
                 default -> skip("is not starting a lookup");
             };
         }
@@ -152,10 +152,10 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.LOOKING) return skip("is not probing");
-            int found = memory.at(self.slot);
-            if (found == self.key) return to(self.next(bounds.keys()));
-            if (found == 0 || found > self.key) return to(self.at(Place.LOCKING));
-            return to(self.at(Place.LOOKING, self.count, self.slot + 1));
+            int probedKey = memory.keyAt(self.slot);
+            if (probedKey == self.key) return to(self.advanceToNextKey(bounds.keys()));
+            if (probedKey == 0 || probedKey > self.key) return to(self.goTo(Place.LOCKING));
+            return to(self.goTo(Place.LOOKING, self.count, self.slot + 1));
         }
     }
 
@@ -163,9 +163,10 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record Lock() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.LOCKING) return skip("does not want the lock");
+            if (self.place != Place.LOCKING) return skip("is not acquiring the lock");
             if (memory.locked) return skip("another thread holds the lock");
-            return to(self.at(Place.READING_COUNT_AGAIN)).write(memory.with(Memory::locked, true));
+            return to(self.goTo(Place.READING_COUNT_AGAIN))
+                    .write(memory.with(Memory::locked, true));
         }
     }
 
@@ -174,17 +175,17 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.LOOKING_AGAIN) return skip("is not probing under the lock");
-            int found = memory.at(self.slot);
-            if (found == self.key) return to(self.at(Place.UNLOCKING));
-            if (found != 0 && found < self.key) {
-                return to(self.at(Place.LOOKING_AGAIN, self.count, self.slot + 1));
+            int probedKey = memory.keyAt(self.slot);
+            if (probedKey == self.key) return to(self.goTo(Place.UNLOCKING));
+            if (probedKey != 0 && probedKey < self.key) {
+                return to(self.goTo(Place.LOOKING_AGAIN, self.count, self.slot + 1));
             }
-            int empty = memory.empty(self.slot);
-            if (empty >= self.count) {
-                return to(self.moving(Place.GATHERING, self.count - 1, 2 * self.count, 0));
+            int emptySlot = memory.nextEmptySlot(self.slot);
+            if (emptySlot >= self.count) {
+                return to(self.withMoveState(Place.GATHERING, self.count - 1, 2 * self.count, 0));
             }
-            if (found == 0) return to(self.at(Place.PUTTING));
-            return to(self.moving(Place.MAKING_WAY, self.slot, empty, 0));
+            if (probedKey == 0) return to(self.goTo(Place.PUTTING));
+            return to(self.withMoveState(Place.MAKING_WAY, self.slot, emptySlot, 0));
         }
     }
 
@@ -195,8 +196,8 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             if (self.place != Place.MAKING_WAY) return skip("is not shifting keys");
             int free = self.free - 1;
             var next = free == self.slot ? Place.PUTTING : Place.MAKING_WAY;
-            return to(self.moving(next, self.slot, free, 0))
-                    .write(memory.storing(self.free, memory.at(free)));
+            return to(self.withMoveState(next, self.slot, free, 0))
+                    .write(memory.withKeyAt(self.free, memory.keyAt(free)));
         }
     }
 
@@ -207,17 +208,17 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (!self.place.isResizing() || self.carried != 0) return skip("has no key to remove");
             if (self.place == Place.GATHERING && self.slot < 0) {
-                return to(self.moving(Place.SPREADING, self.free, 0, 0));
+                return to(self.withMoveState(Place.SPREADING, self.free, 0, 0));
             }
             int count = 2 * self.count;
             if (self.slot == count) {
-                return to(self.at(Place.READING_COUNT_AGAIN))
+                return to(self.goTo(Place.READING_COUNT_AGAIN))
                         .write(memory.with(Memory::count, count));
             }
-            int key = memory.at(self.slot);
+            int key = memory.keyAt(self.slot);
             int next = self.place == Place.GATHERING ? self.slot - 1 : self.slot + 1;
-            return to(self.moving(self.place, next, self.free, key))
-                    .write(memory.storing(self.slot, 0));
+            return to(self.withMoveState(self.place, next, self.free, key))
+                    .write(memory.withKeyAt(self.slot, 0));
         }
     }
 
@@ -229,8 +230,8 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             int home = homeSlot(self.carried, bounds.keys(), 2 * self.count);
             boolean isGathering = self.place == Place.GATHERING;
             int slot = isGathering ? self.free - 1 : Math.max(self.free, home);
-            return to(self.moving(self.place, self.slot, isGathering ? slot : slot + 1, 0))
-                    .write(memory.storing(slot, self.carried));
+            return to(self.withMoveState(self.place, self.slot, isGathering ? slot : slot + 1, 0))
+                    .write(memory.withKeyAt(slot, self.carried));
         }
     }
 
@@ -239,7 +240,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.PUTTING) return skip("is not ready to insert");
-            return to(self.added()).write(memory.storing(self.slot, self.key));
+            return to(self.added()).write(memory.withKeyAt(self.slot, self.key));
         }
     }
 
@@ -248,7 +249,8 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.UNLOCKING) return skip("is not about to unlock");
-            return to(self.next(bounds.keys())).write(memory.with(Memory::locked, false));
+            return to(self.advanceToNextKey(bounds.keys()))
+                    .write(memory.with(Memory::locked, false));
         }
     }
 
@@ -279,11 +281,11 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         public boolean holds() {
             return threads.states().anyMatch(it -> it.place().isResizing())
                     || thread.state().fresh().stream()
-                            .allMatch(key -> memory.at(found(key)) == key);
+                            .allMatch(key -> memory.keyAt(lookUpSlot(key)) == key);
         }
 
-        private int found(int key) {
-            return memory.find(key, homeSlot(key, bounds.keys(), memory.count));
+        private int lookUpSlot(int key) {
+            return memory.findSlot(key, homeSlot(key, bounds.keys(), memory.count));
         }
     }
 
@@ -312,7 +314,8 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public boolean holds() {
             var state = thread.state();
-            return state.place() == Place.LOOKING_AGAIN && memory.at(state.slot()) == state.key();
+            return state.place() == Place.LOOKING_AGAIN
+                    && memory.keyAt(state.slot()) == state.key();
         }
     }
 

@@ -27,7 +27,7 @@ public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> 
         }
 
         /// The learners by number.
-        public List<Integer> numbers() {
+        public List<Integer> learnerIndexes() {
             return range(0, learners - 1);
         }
     }
@@ -37,27 +37,27 @@ public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> 
 
     @Override
     public Setup setup(Bounds bounds) {
-        var nothing = Collections.nCopies(bounds.learners, Optional.<Value>empty());
-        return new Setup().shared(new Consensus(Set.of(), nothing));
+        var nothingLearned = Collections.nCopies(bounds.learners, Optional.<Value>empty());
+        return new Setup().shared(new Consensus(Set.of(), nothingLearned));
     }
 
     /// A value is chosen, and no other will be.
     public record Choose(@In("values") Value value) implements SharedAction<Consensus> {
         @Override
-        public Outcome<Consensus> step(Consensus all) {
-            if (!all.chosen.isEmpty()) return skip("a value is chosen");
-            return to(new Consensus(Set.of(value), all.learned));
+        public Outcome<Consensus> step(Consensus state) {
+            if (!state.chosen.isEmpty()) return skip("a value is already chosen");
+            return to(new Consensus(Set.of(value), state.learned));
         }
     }
 
     /// A learner learns what is chosen, once and for all.
-    public record Learn(@In("numbers") int learner) implements SharedAction<Consensus> {
+    public record Learn(@In("learnerIndexes") int learner) implements SharedAction<Consensus> {
         @Override
-        public Outcome<Consensus> step(Consensus all) {
-            if (all.chosen.isEmpty()) return skip("nothing is chosen");
-            if (all.learned.get(learner).isPresent()) return skip("has learned it");
-            var learned = replace(all.learned, learner, all.chosen.stream().findFirst());
-            return to(new Consensus(all.chosen, learned));
+        public Outcome<Consensus> step(Consensus state) {
+            if (state.chosen.isEmpty()) return skip("no value is chosen yet");
+            if (state.learned.get(learner).isPresent()) return skip("has already learned a value");
+            var learned = replace(state.learned, learner, state.chosen.stream().findFirst());
+            return to(new Consensus(state.chosen, learned));
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.StreamSupport;
 /// none. A value is chosen when a majority votes for it in one ballot, and a learner learns it
 /// by receiving those votes.
 @CompatibleCode(
-        current = "9d12e01f31d2ee3e",
+        current = "d89ff5d393c4e878",
         earlier = {"94060041ff48cba8", "26b360cd77d5aefe"})
 public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
 
@@ -33,11 +33,11 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
             @Default("1") @Range(min = 1, max = 9) int learners,
             @Default("3") @Exploring("30") @Range(min = 1, max = 99) int lastBallot) {
 
-        boolean oneMayBeSilent() {
+        boolean toleratesOneFailure() {
             return acceptors >= 3;
         }
 
-        boolean oneMayTryAgain() {
+        boolean allowsProposerRetry() {
             return lastBallot > proposers;
         }
     }
@@ -64,7 +64,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
             Value wants, int ballot, Set<HostId> promised, Optional<Vote> newest, boolean proposed)
             implements Copyable<Proposer> {
 
-        int next(HostId self, Bounds bounds) {
+        int nextBallot(HostId self, Bounds bounds) {
             return ballot == 0 ? self.index() + 1 : ballot + bounds.proposers();
         }
 
@@ -73,11 +73,11 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
 
         Proposer recordPromise(HostId acceptor, Optional<Vote> vote) {
-            var newer =
+            var newestVote =
                     Stream.of(newest, vote)
                             .flatMap(Optional::stream)
                             .max(Comparator.comparingInt(Vote::ballot));
-            return new Proposer(wants, ballot, plus(promised, acceptor), newer, proposed);
+            return new Proposer(wants, ballot, plus(promised, acceptor), newestVote, proposed);
         }
     }
 
@@ -94,8 +94,8 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     /// @param learned the value known to be chosen
     public record Learner(int ballot, Set<HostId> voters, Optional<Value> learned) {
 
-        Learner recordVotes(int next, Set<HostId> by) {
-            return new Learner(next, by, learned);
+        Learner recordVotes(int next, Set<HostId> newVoters) {
+            return new Learner(next, newVoters, learned);
         }
     }
 
@@ -127,13 +127,13 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
 
         @Override
         public Votes after(HostStep step) {
-            var all = cast;
+            var allVotes = cast;
             for (var packet : step.sent()) {
                 if (packet.message() instanceof Accepted(int ballot, Value value)) {
-                    all = plus(all, new Cast(step.host(), new Vote(ballot, value)));
+                    allVotes = plus(allVotes, new Cast(step.host(), new Vote(ballot, value)));
                 }
             }
-            return new Votes(majority, all);
+            return new Votes(majority, allVotes);
         }
 
         /// The values that a majority has voted for in one ballot.
@@ -146,11 +146,11 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         }
 
         /// The newest vote of this acceptor before this ballot.
-        Optional<Vote> newest(HostId acceptor, int before) {
+        Optional<Vote> newestVoteBefore(HostId acceptor, int ballotLimit) {
             return cast.stream()
                     .filter(c -> c.acceptor().equals(acceptor))
                     .map(Cast::vote)
-                    .filter(vote -> vote.ballot() < before)
+                    .filter(vote -> vote.ballot() < ballotLimit)
                     .max(Comparator.comparingInt(Vote::ballot));
         }
     }
@@ -158,7 +158,10 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     @Override
     public Setup setup(Bounds bounds) {
         return new Setup()
-                .hosts(Proposer.class, bounds.proposers(), at -> Outcome.to(proposer(at.index())))
+                .hosts(
+                        Proposer.class,
+                        bounds.proposers(),
+                        at -> Outcome.to(initialProposer(at.index())))
                 .hosts(
                         Acceptor.class,
                         bounds.acceptors(),
@@ -173,12 +176,12 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
                 .symmetric(Learner.class);
     }
 
-    private static Proposer proposer(int index) {
-        var wants = Value.values()[index % Value.values().length];
-        return new Proposer(wants, 0, Set.of(), Optional.empty(), false);
+    private static Proposer initialProposer(int index) {
+        var ownValue = Value.values()[index % Value.values().length];
+        return new Proposer(ownValue, 0, Set.of(), Optional.empty(), false);
     }
 
-    private static int majority(Local at) {
+    private static int majoritySize(Local at) {
         return at.hosts(Acceptor.class).size() / 2 + 1;
     }
 
@@ -186,7 +189,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     public record StartBallot(Bounds bounds) implements HostAction<Proposer> {
         @Override
         public Outcome<Proposer> step(Proposer self, Local at) {
-            int next = self.next(at.self(), bounds);
+            int next = self.nextBallot(at.self(), bounds);
             if (next > bounds.lastBallot()) return skip("has no ballot left");
             return to(self.startBallot(next))
                     .broadcast(at.hosts(Acceptor.class), new Prepare(next));
@@ -208,9 +211,10 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     public record HearPromise() implements Receive<Proposer, Promise> {
         @Override
         public Outcome<Proposer> step(Proposer self, Packet<Promise> in, Local at) {
-            if (in.message().ballot() != self.ballot) return skip("this is not its ballot");
-            if (self.proposed) return skip("has proposed");
-            if (self.promised.contains(in.source())) return skip("has heard this promise");
+            if (in.message().ballot() != self.ballot)
+                return skip("the promise is for another ballot");
+            if (self.proposed) return skip("has already proposed");
+            if (self.promised.contains(in.source())) return skip("already has this promise");
             return to(self.recordPromise(in.source(), in.message().vote()));
         }
     }
@@ -220,8 +224,8 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     public record Propose() implements HostAction<Proposer> {
         @Override
         public Outcome<Proposer> step(Proposer self, Local at) {
-            if (self.proposed) return skip("has proposed");
-            if (self.promised.size() < majority(at)) return skip("no majority has promised");
+            if (self.proposed) return skip("has already proposed");
+            if (self.promised.size() < majoritySize(at)) return skip("no majority has promised");
             var value = self.newest.map(Vote::value).orElse(self.wants);
             return to(self.with(Proposer::proposed, true))
                     .broadcast(at.hosts(Acceptor.class), new Accept(self.ballot, value));
@@ -234,7 +238,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         public Outcome<Acceptor> step(Acceptor self, Packet<Accept> in, Local at) {
             var vote = new Vote(in.message().ballot(), in.message().value());
             if (vote.ballot() < self.promised) return skip("has promised a newer ballot");
-            if (self.vote.equals(Optional.of(vote))) return skip("has cast this vote");
+            if (self.vote.equals(Optional.of(vote))) return skip("has already cast this vote");
             return to(new Acceptor(vote.ballot(), Optional.of(vote)))
                     .broadcast(at.hosts(Learner.class), new Accepted(vote.ballot(), vote.value()));
         }
@@ -245,12 +249,12 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         @Override
         public Outcome<Learner> step(Learner self, Packet<Accepted> in, Local at) {
             int ballot = in.message().ballot();
-            if (self.learned.isPresent()) return skip("has learned a value");
-            if (ballot < self.ballot) return skip("has heard of a newer ballot");
-            var before = ballot == self.ballot ? self.voters : Set.<HostId>of();
-            if (before.contains(in.source())) return skip("has heard this vote");
-            var voters = plus(before, in.source());
-            if (voters.size() < majority(at)) return to(self.recordVotes(ballot, voters));
+            if (self.learned.isPresent()) return skip("has already learned a value");
+            if (ballot < self.ballot) return skip("has seen a newer ballot");
+            var previousVoters = ballot == self.ballot ? self.voters : Set.<HostId>of();
+            if (previousVoters.contains(in.source())) return skip("already has this vote");
+            var voters = plus(previousVoters, in.source());
+            if (voters.size() < majoritySize(at)) return to(self.recordVotes(ballot, voters));
             return to(new Learner(ballot, voters, Optional.of(in.message().value())));
         }
     }
@@ -312,12 +316,12 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         public List<Part> parts() {
             var before = acceptor.before();
             var after = acceptor.after();
-            boolean votes = !after.vote().equals(before.vote());
+            boolean hasNewVote = !after.vote().equals(before.vote());
             return List.of(
                     part("promises grow", after.promised() >= before.promised()),
                     implies(
                             "votes are as new as the promise",
-                            votes,
+                            hasNewVote,
                             () -> respectsPromise(after)));
         }
 
@@ -330,7 +334,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     public record PromiseIsTruthful(Packet<Promise> promise, Votes votes) implements Invariant {
         @Override
         public boolean holds() {
-            return votes.newest(promise.source(), promise.message().ballot())
+            return votes.newestVoteBefore(promise.source(), promise.message().ballot())
                     .equals(promise.message().vote());
         }
     }
@@ -355,7 +359,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     }
 
     /// A value is learned while one acceptor takes no part.
-    @When("oneMayBeSilent")
+    @When("toleratesOneFailure")
     public record OneIsSilent(At<Acceptor> silent, At<Learner> learner) implements Reachable {
         @Override
         public boolean holds() {
@@ -364,7 +368,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     }
 
     /// A proposer retries in its next ballot after its previous ballot received a vote.
-    @When("oneMayTryAgain")
+    @When("allowsProposerRetry")
     public record TriesAgain(Packet<Accept> proposal, Votes votes, Bounds bounds)
             implements Reachable {
         @Override
@@ -378,7 +382,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     public record BallotsUsed(At<Proposer> proposer, Bounds bounds) implements Final {
         @Override
         public boolean holds() {
-            return proposer.state().next(proposer.id(), bounds) > bounds.lastBallot();
+            return proposer.state().nextBallot(proposer.id(), bounds) > bounds.lastBallot();
         }
     }
 }

@@ -77,7 +77,7 @@ interface PaxosLemmas {
     }
 
     /// Returns true if the acceptor has no vote after `reported` and before `ballot`.
-    private static boolean covers(
+    private static boolean coversEarlierVotes(
             Optional<Vote> reported, HostId acceptor, int ballot, Votes votes) {
         return votes.cast().stream()
                 .filter(cast -> cast.acceptor().equals(acceptor) && cast.vote().ballot() < ballot)
@@ -85,12 +85,13 @@ interface PaxosLemmas {
                         reported.stream().anyMatch(it -> it.ballot() >= cast.vote().ballot()));
     }
 
-    private static boolean owns(HostId proposer, int ballot, Bounds bounds) {
+    private static boolean ownsBallot(HostId proposer, int ballot, Bounds bounds) {
         return Math.floorMod(ballot - 1, bounds.proposers()) == proposer.index();
     }
 
     /// Returns true if no majority has voted, or can still vote, for another value in the ballot.
-    private static boolean isSafe(Value value, int ballot, Hosts<Acceptor> acceptors, Votes votes) {
+    private static boolean isValueSafeInBallot(
+            Value value, int ballot, Hosts<Acceptor> acceptors, Votes votes) {
         return acceptors.stream()
                         .filter(it ->
                                 it.state().promised() <= ballot
@@ -121,7 +122,7 @@ interface PaxosLemmas {
         public boolean holds() {
             return proposer.state().ballot() == 0
                     ? proposer.state().promised().isEmpty()
-                    : owns(proposer.id(), proposer.state().ballot(), bounds);
+                    : ownsBallot(proposer.id(), proposer.state().ballot(), bounds);
         }
     }
 
@@ -132,7 +133,7 @@ interface PaxosLemmas {
         @Override
         public boolean holds() {
             int ballot = proposal.message().ballot();
-            return !owns(proposer.id(), ballot, bounds)
+            return !ownsBallot(proposer.id(), ballot, bounds)
                     || ballot < proposer.state().ballot()
                     || ballot == proposer.state().ballot() && proposer.state().proposed();
         }
@@ -184,17 +185,17 @@ interface PaxosLemmas {
     record StoredVoteIsLatest(At<Acceptor> acceptor, Votes votes) implements Invariant {
         @Override
         public boolean holds() {
-            var stored = acceptor.state().vote();
-            return stored.stream()
+            var storedVote = acceptor.state().vote();
+            return storedVote.stream()
                             .allMatch(vote ->
                                     vote.ballot() <= acceptor.state().promised()
                                             && votes.cast().contains(new Cast(acceptor.id(), vote)))
                     && votes.cast().stream()
                             .allMatch(cast ->
                                     !cast.acceptor().equals(acceptor.id())
-                                            || stored.isPresent()
+                                            || storedVote.isPresent()
                                                     && cast.vote().ballot()
-                                                            <= stored.get().ballot());
+                                                            <= storedVote.get().ballot());
         }
     }
 
@@ -226,7 +227,7 @@ interface PaxosLemmas {
     record PromiseHidesNoVote(Packet<Promise> promise, Votes votes) implements Invariant {
         @Override
         public boolean holds() {
-            return covers(
+            return coversEarlierVotes(
                     promise.message().vote(), promise.source(), promise.message().ballot(), votes);
         }
     }
@@ -251,7 +252,8 @@ interface PaxosLemmas {
             var self = proposer.state();
             return !self.promised().contains(acceptor.id())
                     || acceptor.state().promised() >= self.ballot()
-                            && covers(self.newest(), acceptor.id(), self.ballot(), votes);
+                            && coversEarlierVotes(
+                                    self.newest(), acceptor.id(), self.ballot(), votes);
         }
     }
 
@@ -271,8 +273,9 @@ interface PaxosLemmas {
         @Override
         public boolean holds() {
             return IntStream.range(0, proposal.message().ballot())
-                    .allMatch(
-                            ballot -> isSafe(proposal.message().value(), ballot, acceptors, votes));
+                    .allMatch(ballot ->
+                            isValueSafeInBallot(
+                                    proposal.message().value(), ballot, acceptors, votes));
         }
     }
 

@@ -25,14 +25,14 @@ interface PaxosPictures {
                     text("wants " + state.wants()).colour(state.wants()),
                     text("ballot " + state.ballot()),
                     state.newest()
-                            .map(this::reportedVote)
+                            .map(this::drawReportedVote)
                             .orElse(state.promised().isEmpty() ? nothing() : box("heard no vote")),
                     state.proposed()
                             ? box("proposed " + value).colour(value).strong()
                             : text("promises: " + state.promised().size()));
         }
 
-        private Shape reportedVote(Vote vote) {
+        private Shape drawReportedVote(Vote vote) {
             return box("heard " + vote.value() + " in " + vote.ballot()).colour(vote.value());
         }
     }
@@ -44,11 +44,11 @@ interface PaxosPictures {
             var state = acceptor.state();
             return column(
                             text("promised " + state.promised()),
-                            state.vote().map(this::box).orElse(box("no vote")))
+                            state.vote().map(this::drawVote).orElse(box("no vote")))
                     .colour(Colour.GRAY);
         }
 
-        private Shape box(Vote vote) {
+        private Shape drawVote(Vote vote) {
             return box(vote.value() + " in " + vote.ballot()).colour(vote.value()).strong();
         }
     }

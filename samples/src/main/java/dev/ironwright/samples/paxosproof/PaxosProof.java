@@ -13,7 +13,7 @@ import java.util.Set;
 /// Each ballot has its own proposer. The claims are IronFleet's lemmas about messages and
 /// votes, restricted to one slot. Their conjunction is inductive and implies that at most one
 /// value is chosen. `prove` shows that for any number of acceptors; see [MajorityInvariants].
-@CompatibleCode(current = "e75f4b6abd2df8f5", earlier = "4fa3890ff87ffe6b")
+@CompatibleCode(current = "0c8fdd97f7ed1307", earlier = "4fa3890ff87ffe6b")
 public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvariants {
 
     /// The bounds of the search.
@@ -34,7 +34,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         }
 
         /// The possible values of an acceptor's promise: a ballot, or 0.
-        public List<Integer> promises() {
+        public List<Integer> promisedBallotRange() {
             return range(0, lastBallot);
         }
     }
@@ -58,10 +58,10 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
             implements Copyable<Proposer> {
 
         Proposer recordPromise(HostId acceptor, Optional<Vote> vote) {
-            boolean newer =
+            boolean isNewerVote =
                     vote.isPresent()
                             && (newest.isEmpty() || vote.get().ballot > newest.get().ballot);
-            return new Proposer(plus(promised, acceptor), newer ? vote : newest, proposed);
+            return new Proposer(plus(promised, acceptor), isNewerVote ? vote : newest, proposed);
         }
     }
 
@@ -69,7 +69,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
     ///
     /// @param promised the highest ballot that it has promised
     /// @param vote its latest vote
-    public record Acceptor(@In("promises") int promised, Optional<Vote> vote) {}
+    public record Acceptor(@In("promisedBallotRange") int promised, Optional<Vote> vote) {}
 
     /// Phase 1a: requests a promise to reject lower ballots.
     public record Prepare(int ballot) implements Message {}
@@ -125,9 +125,10 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
     public record HearPromise() implements Receive<Proposer, Promise> {
         @Override
         public Outcome<Proposer> step(Proposer self, Packet<Promise> in, Local at) {
-            if (in.message().ballot() != ballotOf(at.self())) return skip("is not its ballot");
-            if (self.proposed.isPresent()) return skip("has proposed");
-            if (self.promised.contains(in.source())) return skip("has heard this promise");
+            if (in.message().ballot() != ballotOf(at.self()))
+                return skip("the promise is for another ballot");
+            if (self.proposed.isPresent()) return skip("has already proposed");
+            if (self.promised.contains(in.source())) return skip("already has this promise");
             return to(self.recordPromise(in.source(), in.message().vote()));
         }
     }
@@ -137,7 +138,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
     public record Propose(Value value) implements HostAction<Proposer> {
         @Override
         public Outcome<Proposer> step(Proposer self, Local at) {
-            if (self.proposed.isPresent()) return skip("has proposed");
+            if (self.proposed.isPresent()) return skip("has already proposed");
             if (self.promised.size() <= at.hosts(Acceptor.class).size() / 2) {
                 return skip("no majority has promised");
             }
@@ -155,7 +156,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         public Outcome<Acceptor> step(Acceptor self, Packet<Accept> in, Local at) {
             var vote = new Vote(in.message().ballot(), in.message().value());
             if (vote.ballot() < self.promised) return skip("has promised a newer ballot");
-            if (self.vote.equals(Optional.of(vote))) return skip("has cast this vote");
+            if (self.vote.equals(Optional.of(vote))) return skip("has already cast this vote");
             return to(new Acceptor(vote.ballot(), Optional.of(vote)))
                     .send(in.source(), new Accepted(vote.ballot(), vote.value()));
         }
@@ -166,7 +167,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
             implements Reachable {
         @Override
         public boolean holds() {
-            return ProofInvariants.chosen(one, other, bounds);
+            return ProofInvariants.areMajorityVotes(one, other, bounds);
         }
     }
 

@@ -21,19 +21,20 @@ interface ProofInvariants {
 
     /// True when these two are a majority's votes for one value in one ballot. Larger
     /// majorities are the subject of [MajorityInvariants].
-    static boolean chosen(Packet<Accepted> one, Packet<Accepted> other, Bounds bounds) {
+    static boolean areMajorityVotes(Packet<Accepted> one, Packet<Accepted> other, Bounds bounds) {
         return one.message().equals(other.message())
                 && bounds.isMajority(Set.copyOf(List.of(one.source(), other.source())).size());
     }
 
-    private static Vote vote(Packet<Accepted> accepted) {
+    private static Vote voteOf(Packet<Accepted> accepted) {
         return new Vote(accepted.message().ballot(), accepted.message().value());
     }
 
-    /// Returns whether the vote `known` equals the vote `cast` or has a higher ballot.
-    private static boolean covers(Optional<Vote> known, Vote cast) {
-        return known.isPresent()
-                && (known.get().ballot() > cast.ballot() || known.get().equals(cast));
+    /// Returns whether the vote `knownVote` equals the vote `sentVote` or has a higher ballot.
+    private static boolean isSameOrNewerVote(Optional<Vote> knownVote, Vote sentVote) {
+        return knownVote.isPresent()
+                && (knownVote.get().ballot() > sentVote.ballot()
+                        || knownVote.get().equals(sentVote));
     }
 
     /// Checks that a vote cast in this proposer's ballot is for the value that it proposed.
@@ -96,7 +97,7 @@ interface ProofInvariants {
         public boolean holds() {
             return !promise.source().equals(accepted.source())
                     || accepted.message().ballot() >= promise.message().ballot()
-                    || covers(promise.message().vote(), vote(accepted));
+                    || isSameOrNewerVote(promise.message().vote(), voteOf(accepted));
         }
     }
 
@@ -113,9 +114,10 @@ interface ProofInvariants {
     record AcceptedWasAsked(Packet<Accepted> accepted) implements Witnessed<Packet<Accept>> {
         @Override
         public Optional<Packet<Accept>> witness(Iterable<Packet<Accept>> accepts) {
-            var wanted = new Accept(accepted.message().ballot(), accepted.message().value());
+            var matchingAccept =
+                    new Accept(accepted.message().ballot(), accepted.message().value());
             return StreamSupport.stream(accepts.spliterator(), false)
-                    .filter(each -> each.message().equals(wanted))
+                    .filter(each -> each.message().equals(matchingAccept))
                     .findFirst();
         }
     }
@@ -126,7 +128,7 @@ interface ProofInvariants {
         @Override
         public boolean holds() {
             return !accepted.source().equals(acceptor.id())
-                    || covers(acceptor.state().vote(), vote(accepted));
+                    || isSameOrNewerVote(acceptor.state().vote(), voteOf(accepted));
         }
     }
 
@@ -143,10 +145,10 @@ interface ProofInvariants {
     record NewestWasProposed(At<Proposer> hearer, At<Proposer> proposer) implements Invariant {
         @Override
         public boolean holds() {
-            var newest = hearer.state().newest();
-            return newest.isEmpty()
-                    || newest.get().ballot() < PaxosProof.ballotOf(hearer.id())
-                            && wasProposed(newest, proposer);
+            var newestVote = hearer.state().newest();
+            return newestVote.isEmpty()
+                    || newestVote.get().ballot() < PaxosProof.ballotOf(hearer.id())
+                            && wasProposed(newestVote, proposer);
         }
     }
 
@@ -166,7 +168,7 @@ interface ProofInvariants {
         public boolean holds() {
             return !proposer.state().promised().contains(accepted.source())
                     || accepted.message().ballot() >= PaxosProof.ballotOf(proposer.id())
-                    || covers(proposer.state().newest(), vote(accepted));
+                    || isSameOrNewerVote(proposer.state().newest(), voteOf(accepted));
         }
     }
 
@@ -189,7 +191,7 @@ interface ProofInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            return !chosen(one, other, bounds)
+            return !areMajorityVotes(one, other, bounds)
                     || PaxosProof.ballotOf(later.id()) <= one.message().ballot()
                     || later.state().proposed().isEmpty()
                     || later.state().proposed().get() == one.message().value();
@@ -206,8 +208,8 @@ interface ProofInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            return !chosen(one, other, bounds)
-                    || !chosen(another, last, bounds)
+            return !areMajorityVotes(one, other, bounds)
+                    || !areMajorityVotes(another, last, bounds)
                     || one.message().value() == another.message().value();
         }
     }

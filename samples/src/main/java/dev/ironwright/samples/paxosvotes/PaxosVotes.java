@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /// One host represents the leaders of all ballots. It stores only the ballots in which it has
 /// proposed, and reads all responses ever sent to it. In contrast, hosts in the `paxos` sample
 /// store the messages that they receive, as an implementation would.
-@CompatibleCode(current = "5896d67e73948f71", earlier = "f2ce994f56144e24")
+@CompatibleCode(current = "1aee660641f82b65", earlier = "f2ce994f56144e24")
 public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
 
     /// The bounds of the search.
@@ -29,7 +29,7 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
         }
 
         /// The values that can be proposed.
-        public List<Value> proposals() {
+        public List<Value> proposableValues() {
             return map(range(1, values), Value::new);
         }
 
@@ -84,7 +84,7 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
                 .hosts(Leader.class, 1, _ -> Outcome.to(new Leader(Set.of())))
                 .over(Network.UNORDERED_DUPLICATING)
                 .symmetric(Acceptor.class)
-                .symmetric(bounds.proposals());
+                .symmetric(bounds.proposableValues());
     }
 
     /// The leader of a ballot requests promises from all acceptors.
@@ -108,7 +108,7 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
 
     /// The leader proposes a value that a quorum shows to be safe: any value when none of them has
     /// voted, else the one that the latest vote among them was for.
-    public record Phase2a(int ballot, @In("proposals") Value value, Bounds bounds)
+    public record Phase2a(int ballot, @In("proposableValues") Value value, Bounds bounds)
             implements ReadInbox<Leader, OneB> {
 
         @Override
@@ -118,24 +118,25 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
 
         @Override
         public Outcome<Leader> step(Leader self, Inbox<OneB> in, Local at) {
-            if (self.proposed.contains(ballot)) return skip("has proposed in this ballot");
+            if (self.proposed.contains(ballot)) return skip("has already proposed in this ballot");
             if (!bounds.isQuorum(in.size())) return skip("no quorum has promised");
-            if (!isFree(in) && !isForced(in)) return skip("no quorum shows this value safe");
+            if (!quorumReportsNoVote(in) && !matchesLatestVote(in))
+                return skip("no quorum shows this value safe");
             return to(new Leader(plus(self.proposed, ballot)))
                     .broadcast(at.hosts(Acceptor.class), new TwoA(ballot, value));
         }
 
-        private boolean isFree(Inbox<OneB> in) {
-            return quorum(in, promise -> promise.maxVBal() < 0);
+        private boolean quorumReportsNoVote(Inbox<OneB> in) {
+            return hasQuorumWhere(in, promise -> promise.maxVBal() < 0);
         }
 
-        private boolean isForced(Inbox<OneB> in) {
+        private boolean matchesLatestVote(Inbox<OneB> in) {
             return in.messages()
                     .filter(latest -> latest.maxVal().equals(Optional.of(value)))
-                    .anyMatch(latest -> quorum(in, a -> a.maxVBal() <= latest.maxVBal()));
+                    .anyMatch(latest -> hasQuorumWhere(in, a -> a.maxVBal() <= latest.maxVBal()));
         }
 
-        private boolean quorum(Inbox<OneB> in, Predicate<OneB> condition) {
+        private boolean hasQuorumWhere(Inbox<OneB> in, Predicate<OneB> condition) {
             return bounds.isQuorum(in.sources(condition).size());
         }
     }

@@ -105,17 +105,17 @@ interface PaxosVotesLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var opponents =
+            var otherValueVoters =
                     votes.sources(vote ->
                             vote.ballot() == ballot
                                     && !vote.value().equals(proposal.message().value()));
-            var possibleOpponents =
+            var possibleOtherVoters =
                     acceptors.stream()
                             .filter(acceptor ->
                                     acceptor.state().maxBal() <= ballot
-                                            || opponents.contains(acceptor.id()));
+                                            || otherValueVoters.contains(acceptor.id()));
             return ballot >= proposal.message().ballot()
-                    || !bounds.isQuorum(possibleOpponents.count());
+                    || !bounds.isQuorum(possibleOtherVoters.count());
         }
     }
 }

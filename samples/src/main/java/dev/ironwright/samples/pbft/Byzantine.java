@@ -24,10 +24,10 @@ interface Byzantine {
         public Outcome<Replica> step(Replica self, Local at) {
             if (!bounds.isFaulty(at.self())) return skip("is not Byzantine");
             if (!bounds.isPrimary(at.self(), view)) return skip("is not the primary");
-            if (bounds.isFaulty(replica)) return skip("deceives only correct replicas");
+            if (bounds.isFaulty(replica)) return skip("the target replica is Byzantine");
             var others = at.peers().stream().filter(it -> !it.equals(replica)).toList();
-            return to(self).broadcast(others, new Proposal(view, Value.RED).announcement())
-                    .send(replica, new Proposal(view, Value.GREEN).announcement());
+            return to(self).broadcast(others, new Proposal(view, Value.RED).toPrimaryMessage())
+                    .send(replica, new Proposal(view, Value.GREEN).toPrimaryMessage());
         }
     }
 
@@ -74,7 +74,7 @@ interface Byzantine {
                     at.role().stream()
                             .filter(it -> bounds.isFaulty(it) || senders.contains(it))
                             .count();
-            if (signatures < bounds.quorum()) return skip("cannot forge signatures");
+            if (signatures < bounds.quorumSize()) return skip("cannot forge signatures");
             var certificate = Optional.of(new Proposal(earlier, value));
             return to(self).broadcast(at.peers(), new ViewChange(view, certificate));
         }

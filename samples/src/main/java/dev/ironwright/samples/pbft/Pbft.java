@@ -40,7 +40,7 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
         }
 
         /// Returns the size of a quorum, which is 2f + 1 of 3f + 1 replicas.
-        int quorum() {
+        int quorumSize() {
             return replicas - faulty;
         }
 
@@ -49,16 +49,16 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
         }
 
         boolean isPrimary(HostId replica, int view) {
-            return replica.index() == rotation(firstPrimary + view, replicas);
+            return replica.index() == primaryIndex(firstPrimary + view, replicas);
         }
 
         /// Agreement does not depend on the order of the primaries, so the proof ignores it.
         @Opaque
-        static int rotation(int turn, int replicas) {
+        static int primaryIndex(int turn, int replicas) {
             return turn % replicas;
         }
 
-        boolean changesView() {
+        boolean allowsViewChange() {
             return lastView > 0;
         }
 
@@ -77,7 +77,7 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
     public record Proposal(int view, Value value) {
 
         /// Returns the message with which a primary makes this proposal.
-        PbftMessage announcement() {
+        PbftMessage toPrimaryMessage() {
             return view == 0 ? new PrePrepare(this) : new NewView(this);
         }
     }
@@ -134,24 +134,24 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
     /// Returns true if the senders are a quorum together with the acting replica.
     static boolean isQuorum(Set<HostId> senders, Local at, Bounds bounds) {
         return at.role().stream().filter(it -> it.equals(at.self()) || senders.contains(it)).count()
-                >= bounds.quorum();
+                >= bounds.quorumSize();
     }
 
     /// Returns true if the ViewChange messages of some quorum allow the value: they report no
     /// certificate, or their latest one has this value.
     static boolean isJustified(Value value, Inbox<PbftMessage> in, Bounds bounds) {
-        return reportsUpTo(-1, in) >= bounds.quorum()
+        return countViewChangesUpTo(-1, in) >= bounds.quorumSize()
                 || in.messages()
                         .anyMatch(message ->
                                 message instanceof ViewChange report
                                         && report.prepared().isPresent()
                                         && report.prepared().get().value() == value
-                                        && reportsUpTo(viewOf(report.prepared()), in)
-                                                >= bounds.quorum());
+                                        && countViewChangesUpTo(viewOf(report.prepared()), in)
+                                                >= bounds.quorumSize());
     }
 
     /// Counts the replicas that report no certificate of a later view.
-    static int reportsUpTo(int view, Inbox<PbftMessage> in) {
+    static int countViewChangesUpTo(int view, Inbox<PbftMessage> in) {
         return in.sources(
                         it -> it instanceof ViewChange report && viewOf(report.prepared()) <= view)
                 .size();
@@ -170,10 +170,11 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             if (bounds.isFaulty(at.self())) return skip("is Byzantine");
             if (self.view != view) return skip("is in another view");
             if (!bounds.isPrimary(at.self(), view)) return skip("is not the primary");
-            if (self.accepted.isPresent()) return skip("has proposed");
-            if (view > 0 && !isJustified(value, in, bounds)) return skip("no quorum justifies it");
+            if (self.accepted.isPresent()) return skip("has already proposed in this view");
+            if (view > 0 && !isJustified(value, in, bounds))
+                return skip("no quorum justifies the value");
             return to(self.with(Replica::accepted, Optional.of(value)))
-                    .broadcast(at.peers(), new Proposal(view, value).announcement());
+                    .broadcast(at.peers(), new Proposal(view, value).toPrimaryMessage());
         }
     }
 
@@ -182,7 +183,7 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             implements ReadInbox<Replica, PbftMessage> {
         @Override
         public boolean reads(PbftMessage message) {
-            return message.equals(new Proposal(view, value).announcement())
+            return message.equals(new Proposal(view, value).toPrimaryMessage())
                     || message instanceof ViewChange report && report.view() == view;
         }
 
@@ -195,7 +196,8 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             if (proposers.stream().noneMatch(it -> bounds.isPrimary(it, view))) {
                 return skip("the primary has not proposed this value");
             }
-            if (view > 0 && !isJustified(value, in, bounds)) return skip("is not justified");
+            if (view > 0 && !isJustified(value, in, bounds))
+                return skip("no quorum justifies the NewView");
             return to(self.with(Replica::accepted, Optional.of(value)))
                     .broadcast(at.peers(), new Prepare(new Proposal(view, value)));
         }
@@ -216,7 +218,7 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             if (self.view != view) return skip("is in another view");
             if (!self.accepted.equals(Optional.of(value)))
                 return skip("has not accepted this value");
-            if (viewOf(self.prepared) == view) return skip("is prepared");
+            if (viewOf(self.prepared) == view) return skip("is already prepared in this view");
             if (!isQuorum(in.sources(_ -> true), at, bounds)) return skip("no quorum has accepted");
             return to(self.with(Replica::prepared, Optional.of(proposal)))
                     .broadcast(at.peers(), new Commit(proposal));
@@ -286,7 +288,7 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
     }
 
     /// One replica decides in view 0, and another after a view change.
-    @When("changesView")
+    @When("allowsViewChange")
     public record DecidedInTwoViews(At<Replica> one, At<Replica> other) implements Reachable {
         @Override
         public boolean holds() {

@@ -43,17 +43,17 @@ interface PbftLemmas {
     }
 
     /// Returns true if all correct members of some quorum satisfy the condition.
-    private static boolean quorum(
+    private static boolean someQuorumSatisfies(
             Hosts<Replica> replicas, Bounds bounds, Predicate<At<Replica>> condition) {
         return replicas.stream()
                         .filter(it -> bounds.isFaulty(it.id()) || condition.test(it))
                         .count()
-                >= bounds.quorum();
+                >= bounds.quorumSize();
     }
 
     /// Returns true if a correct replica has endorsed the proposal, and none has sent Commit for
     /// another value in its view.
-    private static boolean isGenuine(
+    private static boolean isEndorsedUncontested(
             Proposal proposal,
             Packets<Endorsement> endorsements,
             Packets<Commit> commits,
@@ -161,13 +161,13 @@ interface PbftLemmas {
         @Override
         public boolean holds() {
             int view = report.message().view();
-            int reported = Pbft.viewOf(report.message().prepared());
+            int reportedView = Pbft.viewOf(report.message().prepared());
             return bounds.isFaulty(report.source())
                     || replicas.state(report.source()).view() >= view
                             && commits.stream()
                                     .filter(it -> it.source().equals(report.source()))
                                     .map(it -> it.message().proposal())
-                                    .allMatch(it -> it.view() >= view || it.view() <= reported);
+                                    .allMatch(it -> it.view() >= view || it.view() <= reportedView);
         }
     }
 
@@ -185,7 +185,8 @@ interface PbftLemmas {
         public boolean holds() {
             var proposal = commit.message().proposal();
             return bounds.isFaulty(commit.source())
-                    || quorum(replicas, bounds, it -> hasEndorsed(it.id(), proposal, endorsements));
+                    || someQuorumSatisfies(
+                            replicas, bounds, it -> hasEndorsed(it.id(), proposal, endorsements));
         }
     }
 
@@ -199,12 +200,12 @@ interface PbftLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var prepared = report.message().prepared();
-            return prepared.isEmpty()
-                    || quorum(
+            var certificate = report.message().prepared();
+            return certificate.isEmpty()
+                    || someQuorumSatisfies(
                             replicas,
                             bounds,
-                            it -> hasEndorsed(it.id(), prepared.get(), endorsements));
+                            it -> hasEndorsed(it.id(), certificate.get(), endorsements));
         }
     }
 
@@ -219,7 +220,8 @@ interface PbftLemmas {
         @Override
         public boolean holds() {
             return bounds.isFaulty(commit.source())
-                    || isGenuine(commit.message().proposal(), endorsements, commits, bounds);
+                    || isEndorsedUncontested(
+                            commit.message().proposal(), endorsements, commits, bounds);
         }
     }
 
@@ -239,7 +241,7 @@ interface PbftLemmas {
         @Override
         public boolean holds() {
             return report.message().prepared().stream()
-                    .allMatch(it -> isGenuine(it, endorsements, commits, bounds));
+                    .allMatch(it -> isEndorsedUncontested(it, endorsements, commits, bounds));
         }
     }
 
@@ -257,17 +259,17 @@ interface PbftLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var endorsed = endorsement.message().proposal();
-            var rival = new Proposal(view, value);
+            var endorsedProposal = endorsement.message().proposal();
+            var rivalProposal = new Proposal(view, value);
             return bounds.isFaulty(endorsement.source())
-                    || view >= endorsed.view()
-                    || value == endorsed.value()
-                    || quorum(
+                    || view >= endorsedProposal.view()
+                    || value == endorsedProposal.value()
+                    || someQuorumSatisfies(
                             replicas,
                             bounds,
                             it ->
                                     it.state().view() > view
-                                            && !hasCommitted(it.id(), rival, commits));
+                                            && !hasCommitted(it.id(), rivalProposal, commits));
         }
     }
 
@@ -278,13 +280,13 @@ interface PbftLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var decided = replica.state().decided();
-            return decided.isEmpty()
-                    || bounds.views().contains(decided.get().view())
-                            && quorum(
+            var decision = replica.state().decided();
+            return decision.isEmpty()
+                    || bounds.views().contains(decision.get().view())
+                            && someQuorumSatisfies(
                                     replicas,
                                     bounds,
-                                    it -> hasCommitted(it.id(), decided.get(), commits));
+                                    it -> hasCommitted(it.id(), decision.get(), commits));
         }
     }
 
@@ -294,11 +296,12 @@ interface PbftLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var endorsed = endorsement.message().proposal();
+            var endorsedProposal = endorsement.message().proposal();
             return bounds.isFaulty(endorsement.source())
                     || replica.state().decided().stream()
                             .allMatch(it ->
-                                    it.view() >= endorsed.view() || it.value() == endorsed.value());
+                                    it.view() >= endorsedProposal.view()
+                                            || it.value() == endorsedProposal.value());
         }
     }
 }

@@ -27,22 +27,25 @@ interface PbftPictures {
                         text("primary of view " + view));
             }
             var state = replica.state();
-            boolean changesView = state.view() > 0 && state.accepted().isEmpty();
-            boolean leads = !changesView && bounds.isPrimary(replica.id(), state.view());
+            boolean isChangingView = state.view() > 0 && state.accepted().isEmpty();
+            boolean isActivePrimary =
+                    !isChangingView && bounds.isPrimary(replica.id(), state.view());
             return column(
                     row(
-                            box(leads ? "PRIMARY" : "BACKUP").strong(leads),
+                            box(isActivePrimary ? "PRIMARY" : "BACKUP").strong(isActivePrimary),
                             text("view " + state.view())),
                     state.accepted()
-                            .map(it -> text((leads ? "proposed " : "accepted ") + it).colour(it))
-                            .orElse(text(changesView ? "changing view" : "no proposal")),
+                            .map(it ->
+                                    text((isActivePrimary ? "proposed " : "accepted ") + it)
+                                            .colour(it))
+                            .orElse(text(isChangingView ? "changing view" : "no proposal")),
                     state.decided()
                             .map(it -> box("decided " + it.value()).colour(it.value()).strong())
-                            .or(() -> state.prepared().map(this::certificate))
+                            .or(() -> state.prepared().map(this::certificateShape))
                             .orElse(box("not prepared")));
         }
 
-        private Shape certificate(Proposal prepared) {
+        private Shape certificateShape(Proposal prepared) {
             return box("prepared " + prepared.value() + " in " + prepared.view())
                     .colour(prepared.value());
         }
@@ -56,8 +59,8 @@ interface PbftPictures {
                 case PrePrepare(var it) -> text("pre-prepare " + it.value()).colour(it.value());
                 case NewView(var it) ->
                         text("new-view " + it.view() + ", " + it.value()).colour(it.value());
-                case Prepare(var it) -> vote("prepare ", it);
-                case Commit(var it) -> vote("commit ", it);
+                case Prepare(var it) -> voteShape("prepare ", it);
+                case Commit(var it) -> voteShape("commit ", it);
                 case ViewChange(int view, var prepared) ->
                         prepared.map(Proposal::value)
                                 .map(it -> text("view-change " + view + ", " + it).colour(it))
@@ -65,7 +68,7 @@ interface PbftPictures {
             };
         }
 
-        private Shape vote(String kind, Proposal proposal) {
+        private Shape voteShape(String kind, Proposal proposal) {
             return text(kind + proposal.value() + ", view " + proposal.view())
                     .colour(proposal.value());
         }

@@ -92,7 +92,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
             if (self.place != Place.WAITING) return skip("is not waiting");
             if (memory.flags.get(at.next().index()) && memory.turn != at.index()) {
-                return skip("the other wants to enter, and it is the other's turn");
+                return skip("the other process has its flag raised and has the turn");
             }
             return to(new Contender(Place.CRITICAL));
         }

@@ -27,20 +27,20 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
         }
 
         /// The fork that this philosopher takes first.
-        int first(int philosopher) {
-            return swaps(philosopher) ? right(philosopher) : philosopher;
+        int firstFork(int philosopher) {
+            return takesRightForkFirst(philosopher) ? indexToRight(philosopher) : philosopher;
         }
 
         /// The fork that this philosopher takes second.
-        int second(int philosopher) {
-            return swaps(philosopher) ? philosopher : right(philosopher);
+        int secondFork(int philosopher) {
+            return takesRightForkFirst(philosopher) ? philosopher : indexToRight(philosopher);
         }
 
-        private int right(int philosopher) {
+        private int indexToRight(int philosopher) {
             return (philosopher + 1) % philosophers;
         }
 
-        private boolean swaps(int philosopher) {
+        private boolean takesRightForkFirst(int philosopher) {
             return rightHanded && philosopher == philosophers - 1;
         }
     }
@@ -76,14 +76,14 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
     @Override
     public Setup setup(Bounds bounds) {
         int seats = bounds.philosophers;
-        var table =
+        var setup =
                 new Setup()
                         .hosts(Philosopher.class, seats, _ -> Outcome.to(new Philosopher(0)))
                         .shared(new Table(Collections.nCopies(seats, Table.FREE)));
         return switch (bounds.fair) {
-            case NONE -> table;
-            case WEAK -> table.weaklyFair(Take1.class, Take2.class, Drop.class);
-            case STRONG -> table.stronglyFair(Take1.class, Take2.class).weaklyFair(Drop.class);
+            case NONE -> setup;
+            case WEAK -> setup.weaklyFair(Take1.class, Take2.class, Drop.class);
+            case STRONG -> setup.stronglyFair(Take1.class, Take2.class).weaklyFair(Drop.class);
         };
     }
 
@@ -91,8 +91,8 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
     public record Take1(Bounds bounds) implements HostSharedAction<Philosopher, Table> {
         @Override
         public Outcome<Philosopher> step(Philosopher self, Table table, Local at) {
-            int fork = bounds.first(at.index());
-            if (self.forks != 0) return skip("has a fork");
+            int fork = bounds.firstFork(at.index());
+            if (self.forks != 0) return skip("already holds a fork");
             if (!table.isFree(fork)) return skip("the first fork is taken");
             return to(new Philosopher(1)).write(table.assign(fork, at.index()));
         }
@@ -102,8 +102,8 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
     public record Take2(Bounds bounds) implements HostSharedAction<Philosopher, Table> {
         @Override
         public Outcome<Philosopher> step(Philosopher self, Table table, Local at) {
-            int fork = bounds.second(at.index());
-            if (self.forks != 1) return skip("does not wait for a second fork");
+            int fork = bounds.secondFork(at.index());
+            if (self.forks != 1) return skip("is not waiting for a second fork");
             if (!table.isFree(fork)) return skip("the second fork is taken");
             return to(new Philosopher(2)).write(table.assign(fork, at.index()));
         }
@@ -116,8 +116,8 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
             if (self.forks != 2) return skip("is not eating");
             return to(new Philosopher(0))
                     .write(
-                            table.assign(bounds.first(at.index()), Table.FREE)
-                                    .assign(bounds.second(at.index()), Table.FREE));
+                            table.assign(bounds.firstFork(at.index()), Table.FREE)
+                                    .assign(bounds.secondFork(at.index()), Table.FREE));
         }
     }
 
@@ -126,7 +126,7 @@ public final class Philosophers implements Protocol<Philosophers.Bounds> {
             implements Invariant {
         @Override
         public boolean holds() {
-            return bounds.right(one.id().index()) != other.id().index()
+            return bounds.indexToRight(one.id().index()) != other.id().index()
                     || one.state().forks() < 2
                     || other.state().forks() < 2;
         }

@@ -17,8 +17,7 @@ interface Elections {
         public Outcome<Server> step(Server self, Local at) {
             int term = self.term() + 1;
             if (self.leads()) return skip("is already the leader");
-            if (!bounds.mayCampaign(at.self(), term))
-                return skip("the bounds exclude this election");
+            if (!bounds.mayCampaign(at.self(), term)) return skip("may not campaign in this term");
             return to(self.becomeCandidate(at.self()))
                     .broadcast(
                             at.peers(),
@@ -32,17 +31,19 @@ interface Elections {
         @Override
         public Outcome<Server> step(Server self, Packet<RequestVote> in, Local at) {
             var request = in.message();
-            if (request.term() < self.term()) return skip("the term is stale");
-            var updated = self.updateTerm(request.term());
-            if (updated.votedFor().isPresent()) return skip("has voted in this term");
-            if (isOutdated(request, updated.log())) {
-                return updated.equals(self) ? skip("its log is more up to date") : to(updated);
+            if (request.term() < self.term()) return skip("the message's term is stale");
+            var voter = self.updateTerm(request.term());
+            if (voter.votedFor().isPresent()) return skip("has voted in this term");
+            if (isCandidateLogBehind(request, voter.log())) {
+                return voter.equals(self)
+                        ? skip("has a more up-to-date log than the candidate")
+                        : to(voter);
             }
-            return to(updated.with(Server::votedFor, Optional.of(in.source())))
-                    .send(in.source(), new VoteGranted(updated.term()));
+            return to(voter.with(Server::votedFor, Optional.of(in.source())))
+                    .send(in.source(), new VoteGranted(voter.term()));
         }
 
-        private static boolean isOutdated(RequestVote request, Log log) {
+        private static boolean isCandidateLogBehind(RequestVote request, Log log) {
             return request.lastTerm() < log.lastTerm()
                     || request.lastTerm() == log.lastTerm() && request.lastIndex() < log.size();
         }
@@ -54,7 +55,7 @@ interface Elections {
         public Outcome<Server> step(Server self, Inbox<VoteGranted> in, Local at) {
             if (self.part() != Part.CANDIDATE) return skip("is not a candidate");
             int votes = in.sources(vote -> vote.term() == self.term()).size();
-            if (!Raft.isMajority(votes, at)) return skip("no majority has voted for it");
+            if (!Raft.isMajority(votes, at)) return skip("has no majority of votes");
             return Replication.replicate(self.with(Server::part, Part.LEADER), at);
         }
     }

@@ -9,7 +9,7 @@ import dev.ironwright.samples.raft.RaftMessage.VoteGranted;
 interface Goals {
 
     /// A server that has voted for a leader knows an entry of that leader to be committed.
-    @When("commits")
+    @When("canCommit")
     record EntryIsCommitted(At<Server> server) implements Reachable {
         @Override
         public boolean holds() {
@@ -21,7 +21,7 @@ interface Goals {
     }
 
     /// A server that has given its vote in a term gives it again in the next.
-    @When("votesAgain")
+    @When("canVoteInTwoTerms")
     record NewTermNewVote(Packet<VoteGranted> one, Packet<VoteGranted> other) implements Reachable {
         @Override
         public boolean holds() {
@@ -31,7 +31,7 @@ interface Goals {
     }
 
     /// An entry that a leader had appended is not in its log any more: a newer leader replaced it.
-    @When("overwrites")
+    @When("canOverwriteEntries")
     record EntryIsOverwritten(At<Server> server, Packet<AppendEntries> sent) implements Reachable {
         @Override
         public boolean holds() {
@@ -40,7 +40,7 @@ interface Goals {
     }
 
     /// A leader commits an entry from an older term by committing a later entry of its own.
-    @When("commitsOldEntries")
+    @When("canCommitOldEntries")
     record OldEntryIsCommitted(At<Server> leader) implements Reachable {
         @Override
         public boolean holds() {
@@ -51,7 +51,7 @@ interface Goals {
 
     /// A restarted leader, having lost its commit index, receives a vote request for the term
     /// that it led and keeps its vote for itself.
-    @When("contests")
+    @When("canContestElection")
     record RestartedServerIsAsked(
             At<Server> server, Packet<AppendEntries> sent, Packet<RequestVote> request)
             implements Reachable {

@@ -43,17 +43,17 @@ public record Log(List<Entry> entries) {
     }
 
     /// Returns true if the log has this term at the index.
-    boolean has(int index, int term) {
+    boolean hasEntryAt(int index, int term) {
         return index <= size() && termAt(index) == term;
     }
 
     /// Returns true if the log has this entry at the index.
-    boolean has(int index, Entry entry) {
+    boolean hasEntryAt(int index, Entry entry) {
         return index <= size() && entries.get(index - 1).equals(entry);
     }
 
     /// Returns the entry after an index.
-    Optional<Entry> after(int index) {
+    Optional<Entry> entryAfter(int index) {
         return entries.stream().skip(index).findFirst();
     }
 
@@ -62,12 +62,12 @@ public record Log(List<Entry> entries) {
     }
 
     /// Returns the prefix that ends at an index.
-    Log upTo(int index) {
+    Log prefixUpTo(int index) {
         return new Log(List.copyOf(entries.subList(0, index)));
     }
 
     /// Returns true if both logs have the same prefix up to an index.
     boolean hasSamePrefix(Log other, int index) {
-        return index <= size() && upTo(index).equals(other.upTo(index));
+        return index <= size() && prefixUpTo(index).equals(other.prefixUpTo(index));
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 /// therefore sends all possible AppendEntries messages at once, and counts votes and
 /// acknowledgements directly in its inbox.
 @CompatibleCode(
-        current = "af27b1fcb8e57dbd",
+        current = "5008878ffaade0aa",
         earlier = {"07ccb3960f9447ef", "af0f5a51420a6307"})
 public final class Raft
         implements Protocol<Raft.Bounds>, Elections, Replication, Safety, Goals, RaftPictures {
@@ -41,31 +41,31 @@ public final class Raft
         }
 
         /// True when an entry can be committed and a follower can learn that.
-        public boolean commits() {
+        public boolean canCommit() {
             return terms > 0 && entries > 0 && servers > 1;
         }
 
         /// True when a leader's entry can be committed by a leader of a newer term.
-        public boolean commitsOldEntries() {
+        public boolean canCommitOldEntries() {
             return terms > 1 && entries > 1;
         }
 
         /// True when two servers can lead, the newer one without the older one's entry.
-        public boolean overwrites() {
-            return terms > 1 && entries > 0 && servers > 2 && contenders() > 1;
+        public boolean canOverwriteEntries() {
+            return terms > 1 && entries > 0 && servers > 2 && candidateCount() > 1;
         }
 
         /// True when a server can vote in more than one term.
-        public boolean votesAgain() {
+        public boolean canVoteInTwoTerms() {
             return terms > 1 && servers > 1;
         }
 
         /// True when two servers can be candidates in one term, and the winner can commit.
-        public boolean contests() {
+        public boolean canContestElection() {
             return terms > candidates.size() && servers > 2 && entries > 0;
         }
 
-        private long contenders() {
+        private long candidateCount() {
             return terms > candidates.size()
                     ? servers
                     : candidates.stream().limit(terms).distinct().count();
@@ -80,7 +80,7 @@ public final class Raft
     @Override
     public Setup setup(Bounds bounds) {
         return new Setup()
-                .hosts(Server.class, bounds.servers(), _ -> Outcome.to(Server.NEW))
+                .hosts(Server.class, bounds.servers(), _ -> Outcome.to(Server.INITIAL))
                 .over(Network.UNORDERED_DUPLICATING);
     }
 
@@ -93,8 +93,10 @@ public final class Raft
     public record Restart() implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
-            var restarted = self.restarted();
-            return restarted.equals(self) ? skip("has no volatile state") : to(restarted);
+            var restartedServer = self.restarted();
+            return restartedServer.equals(self)
+                    ? skip("has no volatile state to lose")
+                    : to(restartedServer);
         }
     }
 

@@ -47,7 +47,7 @@ import java.util.stream.IntStream;
 interface RaftLemmas {
 
     /// Returns true if the votes for a server, with its own, are a majority.
-    private static boolean hasWon(
+    private static boolean hasWonElection(
             HostId server,
             int term,
             Hosts<Server> servers,
@@ -68,13 +68,13 @@ interface RaftLemmas {
                 > bounds.servers();
     }
 
-    private static boolean hasVoted(Server voter, int term, HostId candidate) {
+    private static boolean hasVotedOrLeftTerm(Server voter, int term, HostId candidate) {
         return voter.term() > term
                 || voter.term() == term && voter.votedFor().equals(Optional.of(candidate));
     }
 
-    private static boolean hadLeader(int term, Packets<AppendEntries> all) {
-        return all.messages().anyMatch(it -> it.term() == term && it.previous() == 0);
+    private static boolean hadLeader(int term, Packets<AppendEntries> appends) {
+        return appends.messages().anyMatch(it -> it.term() == term && it.previous() == 0);
     }
 
     // 1. A server votes once in a term.
@@ -94,7 +94,7 @@ interface RaftLemmas {
         @Override
         public boolean holds() {
             return !vote.source().equals(vote.destination())
-                    && hasVoted(
+                    && hasVotedOrLeftTerm(
                             servers.state(vote.source()),
                             vote.message().term(),
                             vote.destination());
@@ -120,7 +120,7 @@ interface RaftLemmas {
         public boolean holds() {
             int term = sent.message().term();
             var sender = servers.state(sent.source());
-            return hasVoted(sender, term, sent.source())
+            return hasVotedOrLeftTerm(sender, term, sent.source())
                     && (sender.term() > term || sender.part() != Server.Part.CANDIDATE)
                     && !votes.sources(vote -> vote.term() == term).contains(sent.source());
         }
@@ -136,7 +136,7 @@ interface RaftLemmas {
         @Override
         public boolean holds() {
             return !server.state().leads()
-                    || hasWon(server.id(), server.state().term(), servers, votes, bounds);
+                    || hasWonElection(server.id(), server.state().term(), servers, votes, bounds);
         }
     }
 
@@ -150,7 +150,7 @@ interface RaftLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            return hasWon(sent.source(), sent.message().term(), servers, votes, bounds);
+            return hasWonElection(sent.source(), sent.message().term(), servers, votes, bounds);
         }
     }
 
@@ -174,7 +174,7 @@ interface RaftLemmas {
         public boolean holds() {
             return server.state().part() == Server.Part.FOLLOWER
                     || server.state().term() != sent.message().term()
-                    || !hasWon(server.id(), server.state().term(), servers, votes, bounds)
+                    || !hasWonElection(server.id(), server.state().term(), servers, votes, bounds)
                     || server.state().leads() && sent.source().equals(server.id());
         }
     }
@@ -270,7 +270,7 @@ interface RaftLemmas {
         public boolean holds() {
             return one.id().equals(other.id())
                     || !one.state().leads()
-                    || !other.state().leads(one.state().term());
+                    || !other.state().isLeaderInTerm(one.state().term());
         }
     }
 
@@ -288,7 +288,7 @@ interface RaftLemmas {
             var entries = other.state().log().entries();
             return IntStream.range(0, entries.size())
                     .allMatch(i ->
-                            !leader.state().leads(entries.get(i).term())
+                            !leader.state().isLeaderInTerm(entries.get(i).term())
                                     || i < leader.state().log().size());
         }
     }
@@ -307,7 +307,7 @@ interface RaftLemmas {
         public boolean holds() {
             return sent.message().entry().stream()
                     .allMatch(entry ->
-                            !leader.state().leads(entry.term())
+                            !leader.state().isLeaderInTerm(entry.term())
                                     || sent.message().previous() < leader.state().log().size());
         }
     }
@@ -329,8 +329,8 @@ interface RaftLemmas {
             var append = sent.message();
             return append.entry().stream()
                     .allMatch(entry ->
-                            !log.has(append.previous() + 1, entry.term())
-                                    || log.has(append.previous() + 1, entry)
+                            !log.hasEntryAt(append.previous() + 1, entry.term())
+                                    || log.hasEntryAt(append.previous() + 1, entry)
                                             && log.termAt(append.previous())
                                                     == append.previousTerm());
         }
@@ -362,8 +362,8 @@ interface RaftLemmas {
             var otherLog = other.state().log();
             return IntStream.range(0, log.size())
                     .allMatch(i ->
-                            !otherLog.has(i + 1, log.entries().get(i).term())
-                                    || otherLog.has(i + 1, log.entries().get(i))
+                            !otherLog.hasEntryAt(i + 1, log.entries().get(i).term())
+                                    || otherLog.hasEntryAt(i + 1, log.entries().get(i))
                                             && otherLog.termAt(i) == log.termAt(i));
         }
     }

@@ -25,7 +25,7 @@ public sealed interface RaftMessage extends Message {
             implements RaftMessage {
 
         /// Returns the follower's match index after it accepts this message.
-        int last() {
+        int lastEntryIndex() {
             return previous + (entry.isPresent() ? 1 : 0);
         }
     }

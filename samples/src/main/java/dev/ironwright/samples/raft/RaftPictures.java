@@ -19,22 +19,25 @@ interface RaftPictures {
             var state = server.state();
             var log = new ArrayList<Shape>();
             for (var entry : state.log().entries()) {
-                boolean committed = log.size() < state.commitIndex();
+                boolean isCommitted = log.size() < state.commitIndex();
                 log.add(
-                        box(entry.term() + " " + letter(entry.command()) + (committed ? " ✓" : ""))
+                        box(entry.term()
+                                        + " "
+                                        + commandLetter(entry.command())
+                                        + (isCommitted ? " ✓" : ""))
                                 .colour(entry.term())
-                                .strong(committed));
+                                .strong(isCommitted));
             }
-            var part = box(state.part()).colour(state.term()).strong(state.leads());
+            var roleBox = box(state.part()).colour(state.term()).strong(state.leads());
             return column(
-                            row(part, text("term " + state.term())),
+                            row(roleBox, text("term " + state.term())),
                             text(state.votedFor().map(it -> "voted for " + it).orElse("no vote")),
                             log.isEmpty() ? text("log empty") : row(log))
                     .at(0, server.id().index());
         }
 
         /// Names a command by a letter, because an entry's colour shows its term.
-        private static String letter(Log.Command command) {
+        private static String commandLetter(Log.Command command) {
             return Character.toString(
                     "xyzuv".charAt(List.of(Log.Command.values()).indexOf(command)));
         }
@@ -55,8 +58,8 @@ interface RaftPictures {
 
         private static String label(AppendEntries append) {
             var kind = append.entry().isPresent() ? "append" : "heartbeat";
-            var committed = append.commitIndex() > 0 ? " ✓" + append.commitIndex() : "";
-            return kind + " #" + append.last() + " t" + append.term() + committed;
+            var commitSuffix = append.commitIndex() > 0 ? " ✓" + append.commitIndex() : "";
+            return kind + " #" + append.lastEntryIndex() + " t" + append.term() + commitSuffix;
         }
     }
 }

@@ -17,7 +17,11 @@ interface Replication {
         for (int i = 0; i <= log.size(); i++) {
             var append =
                     new AppendEntries(
-                            leader.term(), i, log.termAt(i), log.after(i), leader.commitIndex());
+                            leader.term(),
+                            i,
+                            log.termAt(i),
+                            log.entryAfter(i),
+                            leader.commitIndex());
             move = move.broadcast(at.peers(), append);
         }
         return move;
@@ -50,27 +54,30 @@ interface Replication {
         @Override
         public Outcome<Server> step(Server self, Packet<AppendEntries> in, Local at) {
             var append = in.message();
-            if (append.term() < self.term()) return skip("the term is stale");
-            if (self.leads(append.term())) return skip("is the leader of this term");
-            var updated = self.updateTerm(append.term()).with(Server::part, Part.FOLLOWER);
-            if (!updated.log().has(append.previous(), append.previousTerm())) {
-                return updated.equals(self)
+            if (append.term() < self.term()) return skip("the message's term is stale");
+            if (self.isLeaderInTerm(append.term())) return skip("is the leader of this term");
+            var follower = self.updateTerm(append.term()).with(Server::part, Part.FOLLOWER);
+            if (!follower.log().hasEntryAt(append.previous(), append.previousTerm())) {
+                return follower.equals(self)
                         ? skip("the previous entry does not match")
-                        : to(updated);
+                        : to(follower);
             }
-            int committed = Math.min(append.commitIndex(), append.last());
+            int newCommitIndex = Math.min(append.commitIndex(), append.lastEntryIndex());
             var next =
-                    appendEntry(updated, append)
-                            .with(Server::commitIndex, Math.max(updated.commitIndex(), committed));
+                    appendEntry(follower, append)
+                            .with(
+                                    Server::commitIndex,
+                                    Math.max(follower.commitIndex(), newCommitIndex));
             if (append.entry().isPresent()) {
-                return to(next).send(in.source(), new Appended(next.term(), append.last()));
+                return to(next).send(
+                                in.source(), new Appended(next.term(), append.lastEntryIndex()));
             }
             return next.equals(self) ? skip("the heartbeat changes nothing") : to(next);
         }
 
         private static Server appendEntry(Server self, AppendEntries append) {
             if (self.hasEntryOf(append)) return self;
-            var before = self.log().upTo(append.previous());
+            var before = self.log().prefixUpTo(append.previous());
             return self.with(Server::log, before.plus(append.entry().orElseThrow()));
         }
     }
@@ -86,11 +93,12 @@ interface Replication {
         @Override
         public Outcome<Server> step(Server self, Inbox<Appended> in, Local at) {
             if (!self.leads()) return skip("is not the leader");
-            if (index > self.log().size()) return skip("has no such entry");
-            if (index <= self.commitIndex()) return skip("is already committed");
-            if (self.log().termAt(index) < self.term()) return skip("is from an older term");
-            int copies = in.sources(ack -> ack.term() == self.term()).size();
-            if (!Raft.isMajority(copies, at)) return skip("is not replicated on a majority");
+            if (index > self.log().size()) return skip("has no entry at this index");
+            if (index <= self.commitIndex()) return skip("the entry is already committed");
+            if (self.log().termAt(index) < self.term())
+                return skip("the entry is from an older term");
+            int ackCount = in.sources(ack -> ack.term() == self.term()).size();
+            if (!Raft.isMajority(ackCount, at)) return skip("no majority stores the entry");
             return replicate(self.with(Server::commitIndex, index), at);
         }
     }

@@ -14,7 +14,7 @@ interface Safety {
         @Override
         public boolean holds() {
             return sent.source().equals(leader.id())
-                    || !leader.state().leads(sent.message().term());
+                    || !leader.state().isLeaderInTerm(sent.message().term());
         }
     }
 
@@ -25,7 +25,7 @@ interface Safety {
             var before = leader.before();
             var after = leader.after();
             return !before.leads()
-                    || !after.leads(before.term())
+                    || !after.isLeaderInTerm(before.term())
                     || after.log().hasSamePrefix(before.log(), before.log().size());
         }
     }
@@ -37,7 +37,7 @@ interface Safety {
         public boolean holds() {
             var log = one.state().log();
             return index > log.size()
-                    || !other.state().log().has(index, log.termAt(index))
+                    || !other.state().log().hasEntryAt(index, log.termAt(index))
                     || other.state().log().hasSamePrefix(log, index);
         }
     }
@@ -48,7 +48,7 @@ interface Safety {
         public boolean holds() {
             return !leader.state().leads()
                     || leader.state().term() <= sent.message().term()
-                    || leader.state().agreesWith(sent.message());
+                    || leader.state().hasCommittedEntryOf(sent.message());
         }
     }
 
@@ -57,7 +57,7 @@ interface Safety {
         @Override
         public boolean holds() {
             return server.state().commitIndex() <= sent.message().previous()
-                    || server.state().agreesWith(sent.message());
+                    || server.state().hasCommittedEntryOf(sent.message());
         }
     }
 

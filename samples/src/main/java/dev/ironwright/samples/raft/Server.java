@@ -21,13 +21,13 @@ public record Server(int term, Optional<HostId> votedFor, Log log, Part part, in
         LEADER
     }
 
-    static final Server NEW = new Server(0, Optional.empty(), Log.EMPTY, Part.FOLLOWER, 0);
+    static final Server INITIAL = new Server(0, Optional.empty(), Log.EMPTY, Part.FOLLOWER, 0);
 
     boolean leads() {
         return part == Part.LEADER;
     }
 
-    boolean leads(int inTerm) {
+    boolean isLeaderInTerm(int inTerm) {
         return leads() && term == inTerm;
     }
 
@@ -46,12 +46,13 @@ public record Server(int term, Optional<HostId> votedFor, Log log, Part part, in
     }
 
     /// Returns false if the message carries a committed entry that this log lacks.
-    boolean agreesWith(AppendEntries sent) {
-        return sent.previous() >= sent.commitIndex() || hasEntryOf(sent);
+    boolean hasCommittedEntryOf(AppendEntries append) {
+        return append.previous() >= append.commitIndex() || hasEntryOf(append);
     }
 
     /// Returns true if this log contains the message's entry, or the message has none.
-    boolean hasEntryOf(AppendEntries sent) {
-        return sent.entry().stream().allMatch(entry -> log.has(sent.previous() + 1, entry));
+    boolean hasEntryOf(AppendEntries append) {
+        return append.entry().stream()
+                .allMatch(entry -> log.hasEntryAt(append.previous() + 1, entry));
     }
 }

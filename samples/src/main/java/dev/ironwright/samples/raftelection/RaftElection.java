@@ -3,6 +3,7 @@ package dev.ironwright.samples.raftelection;
 import static dev.ironwright.protocols.Values.*;
 
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.CompatibleCode;
 import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Exploring;
@@ -30,6 +31,7 @@ import java.util.Set;
 /// with a majority of the votes becomes the leader.
 ///
 /// `ElectionSafety` is true but not inductive: `infer raft-election` finds the missing lemmas.
+@CompatibleCode(current = "aee622e080f73f6b", earlier = "d132f5511fdf175c")
 public final class RaftElection implements Protocol<RaftElection.Bounds> {
 
     public record Bounds(
@@ -69,7 +71,7 @@ public final class RaftElection implements Protocol<RaftElection.Bounds> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
             if (self.role == Role.LEADER) return skip("is the leader");
-            if (self.term >= bounds.lastTerm()) return skip("this is the last term");
+            if (self.term >= bounds.lastTerm()) return skip("has reached the term limit");
             int term = self.term + 1;
             return to(new Server(term, Role.CANDIDATE, Optional.of(at.self()), Set.of(at.self())))
                     .broadcast(at.peers(), new RequestVote(term));
@@ -103,7 +105,7 @@ public final class RaftElection implements Protocol<RaftElection.Bounds> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
             if (self.role != Role.CANDIDATE) return skip("is not a candidate");
-            if (2 * self.votes.size() <= at.role().size()) return skip("has no majority");
+            if (2 * self.votes.size() <= at.role().size()) return skip("has no majority of votes");
             return to(self.with(Server::role, Role.LEADER));
         }
     }

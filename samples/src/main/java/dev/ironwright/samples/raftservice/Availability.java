@@ -14,24 +14,24 @@ interface Availability {
         public boolean holds() {
             var state = server.state();
             if (!(state.part() instanceof Leader leader)) return true;
-            if (!state.hasCommittedInTerm()) return true;
-            long confirmed =
+            if (!state.knowsWhatIsCommitted()) return true;
+            long confirmedRound =
                     leader.reachedByMajority(
                             state.log().configuration(), leader.round(), Part.Progress::round);
-            return leader.reads().stream().allMatch(read -> read.round() > confirmed);
+            return leader.reads().stream().allMatch(read -> read.round() > confirmedRound);
         }
     }
 
     /// Without a leader, some server may start an election and has a log that can win it.
-    @When("removes")
+    @When("removesServer")
     record LeaderCanBeElected(Hosts<Server> servers, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
             return servers.states().anyMatch(Server::leads)
-                    || servers.stream().anyMatch(this::canWin);
+                    || servers.stream().anyMatch(this::canWinElection);
         }
 
-        private boolean canWin(At<Server> candidate) {
+        private boolean canWinElection(At<Server> candidate) {
             var log = candidate.state().log();
             var voters =
                     servers.stream()

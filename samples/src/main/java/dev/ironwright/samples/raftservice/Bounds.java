@@ -61,20 +61,20 @@ public record Bounds(
                 .anyMatch(kind::isInstance);
     }
 
-    boolean reads() {
+    boolean hasReads() {
         return hasCommand(Command.Get.class);
     }
 
     /// Step logs of earlier releases contain reads that stay pending after their reply.
     boolean checksReads() {
-        return reads() && !parameters.legacy();
+        return hasReads() && !parameters.legacy();
     }
 
-    boolean adds() {
+    boolean addsServer() {
         return hasCommand(Command.Add.class);
     }
 
-    boolean removes() {
+    boolean removesServer() {
         return hasCommand(Command.Remove.class);
     }
 

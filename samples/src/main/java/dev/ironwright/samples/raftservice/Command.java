@@ -34,7 +34,7 @@ public sealed interface Command {
     record Transaction(String request, boolean writes) implements Command {}
 
     /// The store's contents after a command, and the command's result.
-    record Done(Map<String, String> values, String result) {}
+    record CommandResult(Map<String, String> values, String result) {}
 
     static Command of(String text) {
         var binary = KeyValueRequest.parse(text);
@@ -46,12 +46,12 @@ public sealed interface Command {
             return new Put(words.get(1), words.get(2));
         }
         if (words.size() != 2) return new Unknown(text);
-        var word = words.get(1);
-        if (words.getFirst().equals("get")) return new Get(word);
-        if (!word.matches("\\d{1,4}")) return new Unknown(text);
+        var argument = words.get(1);
+        if (words.getFirst().equals("get")) return new Get(argument);
+        if (!argument.matches("\\d{1,4}")) return new Unknown(text);
         return switch (words.getFirst()) {
-            case "add" -> new Add(Integer.parseInt(word));
-            case "remove" -> new Remove(Integer.parseInt(word));
+            case "add" -> new Add(Integer.parseInt(argument));
+            case "remove" -> new Remove(Integer.parseInt(argument));
             default -> new Unknown(text);
         };
     }
@@ -67,30 +67,31 @@ public sealed interface Command {
     }
 
     /// Executes the command. Only invalid membership changes reach this method.
-    default Done execute(Map<String, String> values) {
+    default CommandResult execute(Map<String, String> values) {
         return switch (this) {
             case Put(var key, var value) ->
-                    new Done(
+                    new CommandResult(
                             KeyValueTable.with(values, key, Optional.of(value)),
                             values.getOrDefault(key, ""));
-            case Get(var key) -> new Done(values, values.getOrDefault(key, ""));
+            case Get(var key) -> new CommandResult(values, values.getOrDefault(key, ""));
             case Binary(var request) ->
-                    new Done(
-                            after(request, values),
+                    new CommandResult(
+                            applyRequest(request, values),
                             request.reply(Optional.ofNullable(values.get(request.key()))));
             case Transaction transaction -> executeTransaction(transaction.request(), values);
-            case Add(int server) -> new Done(values, "cannot add " + server);
-            case Remove(int server) -> new Done(values, "cannot remove " + server);
-            case Unknown(var text) -> new Done(values, "unknown: " + text);
+            case Add(int server) -> new CommandResult(values, "cannot add " + server);
+            case Remove(int server) -> new CommandResult(values, "cannot remove " + server);
+            case Unknown(var text) -> new CommandResult(values, "unknown: " + text);
         };
     }
 
-    private static Done executeTransaction(String request, Map<String, String> values) {
+    private static CommandResult executeTransaction(String request, Map<String, String> values) {
         var result = KeyValueTransaction.parse(request).orElseThrow().execute(values);
-        return new Done(KeyValueTable.with(values, result.updates()), result.reply());
+        return new CommandResult(KeyValueTable.with(values, result.updates()), result.reply());
     }
 
-    private static Map<String, String> after(KeyValueRequest request, Map<String, String> values) {
+    private static Map<String, String> applyRequest(
+            KeyValueRequest request, Map<String, String> values) {
         if (!request.writes()) return values;
         return KeyValueTable.with(values, request.key(), request.value());
     }

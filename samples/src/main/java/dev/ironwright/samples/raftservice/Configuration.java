@@ -12,11 +12,11 @@ import java.util.function.ToLongFunction;
 /// The set of voting members, effective from a log index.
 public record Configuration(long index, Set<HostId> members) {
 
-    boolean has(HostId server) {
+    boolean hasMember(HostId server) {
         return members.contains(server);
     }
 
-    List<HostId> others(HostId self) {
+    List<HostId> otherMembers(HostId self) {
         return List.copyOf(minus(members, self));
     }
 
@@ -26,8 +26,9 @@ public record Configuration(long index, Set<HostId> members) {
     }
 
     /// Returns the highest value that a majority of the members has reached.
-    long reachedByMajority(ToLongFunction<HostId> reached) {
-        List<Long> all = members.stream().map(reached::applyAsLong).sorted().toList();
-        return all.get((all.size() - 1) / 2);
+    long reachedByMajority(ToLongFunction<HostId> valueOfMember) {
+        List<Long> sortedValues =
+                members.stream().map(valueOfMember::applyAsLong).sorted().toList();
+        return sortedValues.get((sortedValues.size() - 1) / 2);
     }
 }

@@ -19,14 +19,14 @@ public interface Elections {
     private static Outcome<Server> becomeCandidate(Server self, Local at, Parameters parameters) {
         var next =
                 self.updateTerm(self.term() + 1)
-                        .votingFor(at.self())
+                        .voteFor(at.self())
                         .with(Server::part, new Candidate(Set.of(at.self())));
         var log = next.log();
         if (log.configuration().isMajority(Set.of(at.self())))
             return Leading.becomeLeader(next, at, parameters);
         return Outcome.to(next)
                 .broadcast(
-                        log.configuration().others(at.self()),
+                        log.configuration().otherMembers(at.self()),
                         new RequestVote(next.term(), log.last(), log.lastTerm()));
     }
 
@@ -45,7 +45,7 @@ public interface Elections {
             }
             return to(next.with(Server::part, new PreCandidate(Set.of(at.self()))))
                     .broadcast(
-                            log.configuration().others(at.self()),
+                            log.configuration().otherMembers(at.self()),
                             new RequestPreVote(self.term(), log.last(), log.lastTerm()));
         }
     }
@@ -58,11 +58,13 @@ public interface Elections {
             var request = in.message();
             if (request.term() < self.term()) return stay();
             var next = self.updateTerm(request.term());
-            boolean grants =
+            boolean grantsPreVote =
                     !next.leads()
                             && now >= next.trustsUntil()
                             && !next.log().isNewerThan(request.lastIndex(), request.lastTerm());
-            return grants ? to(next).send(in.source(), new PreVoteGranted(next.term())) : to(next);
+            return grantsPreVote
+                    ? to(next).send(in.source(), new PreVoteGranted(next.term()))
+                    : to(next);
         }
     }
 
@@ -72,10 +74,10 @@ public interface Elections {
         public Outcome<Server> step(Server self, Packet<PreVoteGranted> in, Local at) {
             if (!(self.part() instanceof PreCandidate(var votes))) return stay();
             if (in.message().term() != self.term()) return stay();
-            var all = plus(votes, in.source());
-            if (self.log().configuration().isMajority(all))
+            var updatedVotes = plus(votes, in.source());
+            if (self.log().configuration().isMajority(updatedVotes))
                 return becomeCandidate(self, at, parameters);
-            return to(self.with(Server::part, new PreCandidate(all)));
+            return to(self.with(Server::part, new PreCandidate(updatedVotes)));
         }
     }
 
@@ -91,7 +93,7 @@ public interface Elections {
             if (next.votedFor().isPresent()) return to(next);
             if (next.log().isNewerThan(request.lastIndex(), request.lastTerm())) return to(next);
             long alarm = now + parameters.staggeredTimeout(at);
-            return to(next.votingFor(in.source()).with(Server::alarm, alarm))
+            return to(next.voteFor(in.source()).with(Server::alarm, alarm))
                     .send(in.source(), new VoteGranted(next.term()));
         }
     }
@@ -102,10 +104,10 @@ public interface Elections {
         public Outcome<Server> step(Server self, Packet<VoteGranted> in, Local at) {
             if (!(self.part() instanceof Candidate(var votes))) return stay();
             if (in.message().term() != self.term()) return stay();
-            var all = plus(votes, in.source());
-            if (self.log().configuration().isMajority(all))
+            var updatedVotes = plus(votes, in.source());
+            if (self.log().configuration().isMajority(updatedVotes))
                 return Leading.becomeLeader(self, at, parameters);
-            return to(self.with(Server::part, new Candidate(all)));
+            return to(self.with(Server::part, new Candidate(updatedVotes)));
         }
     }
 }

@@ -17,7 +17,7 @@ interface Goals {
     }
 
     /// A client has completed a read.
-    @When("reads")
+    @When("hasReads")
     record ReadIsAnswered(Observer observer) implements Reachable {
         @Override
         public boolean holds() {
@@ -28,7 +28,7 @@ interface Goals {
     }
 
     /// An entry is committed by a majority that depends on a newly added server.
-    @When("adds")
+    @When("addsServer")
     record AddedServerHelps(At<Server> leader, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -49,7 +49,7 @@ interface Goals {
     }
 
     /// A leader has committed its own removal.
-    @When("removes")
+    @When("removesServer")
     record LeaderRemovesItself(At<Server> leader) implements Reachable {
         @Override
         public boolean holds() {

@@ -40,36 +40,39 @@ final class Leading {
 
     /// Commits, applies and replies to the entries on a majority. Steps down if it was removed.
     static Outcome<Server> advanceCommitIndex(Server self, Local at, Parameters parameters) {
-        var next = self.committing(committed(self));
-        var replies = replies(self, next);
+        var next = self.commitUpTo(nextCommitIndex(self));
+        var replies = repliesForCommitted(self, next);
         if (next.isRemoved(at.self())) {
             return sendReplies(next.with(Server::part, new Follower()), replies);
         }
-        return answerReads(
-                SizeLimits.compacting(next, self.commitIndex(), parameters), replies, parameters);
+        return serveReads(
+                SizeLimits.compactIfOversized(next, self.commitIndex(), parameters),
+                replies,
+                parameters);
     }
 
     /// Returns the leader's new commit index. It advances to the last entry that a majority
     /// has stored, but only if that entry belongs to the current term.
-    private static long committed(Server self) {
+    private static long nextCommitIndex(Server self) {
         var log = self.log();
-        long replicated =
+        long majorityMatchIndex =
                 self.leader().reachedByMajority(log.configuration(), log.last(), Progress::match);
-        return replicated > self.commitIndex() && log.termAt(replicated) == self.term()
-                ? replicated
+        return majorityMatchIndex > self.commitIndex()
+                        && log.termAt(majorityMatchIndex) == self.term()
+                ? majorityMatchIndex
                 : self.commitIndex();
     }
 
-    private static List<Outcome.Send> replies(Server before, Server after) {
+    private static List<Outcome.Send> repliesForCommitted(Server before, Server after) {
         var replies = new ArrayList<Outcome.Send>();
-        var replayed = before;
+        var replayedServer = before;
         for (long index = before.commitIndex() + 1; index <= after.commitIndex(); index++) {
-            if (after.log().at(index).content() instanceof Entry.Asked request) {
-                var reply = after.store().answer(request.client(), request.number());
+            if (after.log().entryAt(index).content() instanceof Entry.Asked request) {
+                var reply = after.store().cachedReply(request.client(), request.number());
                 if (reply.isPresent() && isDiscarded(reply.get())) {
                     // Later entries of this batch may have displaced the reply from the cache.
-                    replayed = replayed.committing(index);
-                    reply = replayed.store().answer(request.client(), request.number());
+                    replayedServer = replayedServer.commitUpTo(index);
+                    reply = replayedServer.store().cachedReply(request.client(), request.number());
                 }
                 reply.ifPresent(it -> replies.add(new Outcome.Send(request.client(), it)));
             }
@@ -83,23 +86,25 @@ final class Leading {
     }
 
     /// Serves the reads for which a majority has confirmed leadership since they arrived.
-    private static Outcome<Server> answerReads(
+    private static Outcome<Server> serveReads(
             Server self, List<Outcome.Send> replies, Parameters parameters) {
         var leader = self.leader();
-        if (!self.hasCommittedInTerm()) return sendReplies(self, replies);
+        if (!self.knowsWhatIsCommitted()) return sendReplies(self, replies);
         // The leader confirms itself without starting the round, which suffices for one voter.
-        long own = parameters.legacy() ? leader.round() : leader.round() + 1;
-        long round = leader.reachedByMajority(self.log().configuration(), own, Progress::round);
-        var all = new ArrayList<>(replies);
+        long leaderRound = parameters.legacy() ? leader.round() : leader.round() + 1;
+        long round =
+                leader.reachedByMajority(self.log().configuration(), leaderRound, Progress::round);
+        var allReplies = new ArrayList<>(replies);
         for (var read : leader.reads()) {
             // A legacy leader without peers replies, but keeps the read pending.
             if (read.round() <= round || leader.others().isEmpty()) {
                 var value = Command.ofRead(read.key()).execute(self.store().values()).result();
-                all.add(new Outcome.Send(read.client(), new Reply(read.number(), value)));
+                allReplies.add(new Outcome.Send(read.client(), new Reply(read.number(), value)));
             }
         }
-        var waiting = filter(leader.reads(), read -> read.round() > round);
-        return sendReplies(self.with(Server::part, leader.with(Leader::reads, waiting)), all);
+        var pendingReads = filter(leader.reads(), read -> read.round() > round);
+        return sendReplies(
+                self.with(Server::part, leader.with(Leader::reads, pendingReads)), allReplies);
     }
 
     private static Outcome<Server> sendReplies(Server next, List<Outcome.Send> replies) {

@@ -28,12 +28,12 @@ public record Log(long base, long baseTerm, List<Entry> entries, List<Configurat
         entries = TreePVector.from(entries);
     }
 
-    static Log startingWith(Set<HostId> members) {
+    static Log initial(Set<HostId> members) {
         return new Log(0, 0, List.of(), List.of(new Configuration(0, members)));
     }
 
     /// Returns an empty log that starts after a snapshot.
-    static Log after(Snapshot snapshot) {
+    static Log fromSnapshot(Snapshot snapshot) {
         return new Log(
                 snapshot.index(), snapshot.term(), List.of(), List.of(snapshot.configuration()));
     }
@@ -48,15 +48,15 @@ public record Log(long base, long baseTerm, List<Entry> entries, List<Configurat
 
     /// Returns the term at an index, which must be at least `base`.
     long termAt(long index) {
-        return index == base ? baseTerm : at(index).term();
+        return index == base ? baseTerm : entryAt(index).term();
     }
 
-    Entry at(long index) {
+    Entry entryAt(long index) {
         return entries.get((int) (index - base - 1));
     }
 
     /// Returns the entries after an index, which must be at least `base`.
-    List<Entry> after(long index) {
+    List<Entry> entriesAfter(long index) {
         return IntStream.range((int) (index - base), entries.size())
                 .mapToObj(entries::get)
                 .toList();
@@ -75,23 +75,23 @@ public record Log(long base, long baseTerm, List<Entry> entries, List<Configurat
     }
 
     Log plus(Entry entry) {
-        var longer = with(Log::entries, TreePVector.from(entries).plus(entry));
-        if (!(entry.content() instanceof Entry.Members change)) return longer;
+        var extendedLog = with(Log::entries, TreePVector.from(entries).plus(entry));
+        if (!(entry.content() instanceof Entry.Members change)) return extendedLog;
         var configuration = new Configuration(last() + 1, change.members());
-        return longer.with(Log::configurations, append(configurations, configuration));
+        return extendedLog.with(Log::configurations, append(configurations, configuration));
     }
 
     /// Removes the entries after an index.
-    private Log upTo(long index) {
+    private Log truncateAfter(long index) {
         return with(Log::entries, entries.stream().limit(index - base).toList())
                 .with(Log::configurations, filter(configurations, it -> it.index() <= index));
     }
 
     /// Compacts the entries up to and including an index.
     Log compactTo(long index) {
-        var retained =
+        var retainedConfigs =
                 prepend(configurationAt(index), filter(configurations, it -> it.index() > index));
-        return new Log(index, termAt(index), after(index), retained);
+        return new Log(index, termAt(index), entriesAfter(index), retainedConfigs);
     }
 
     /// Raft's consistency check. Compacted entries are committed, so they match the leader's.
@@ -116,7 +116,7 @@ public record Log(long base, long baseTerm, List<Entry> entries, List<Configurat
         for (long index = Math.max(base, append.previous()) + 1; index <= append.last(); index++) {
             var entry = append.entries().get((int) (index - append.previous() - 1));
             if (index <= next.last() && next.termAt(index) != entry.term()) {
-                next = next.upTo(index - 1);
+                next = next.truncateAfter(index - 1);
             }
             if (index > next.last()) {
                 next = next.plus(entry);
@@ -131,25 +131,25 @@ public record Log(long base, long baseTerm, List<Entry> entries, List<Configurat
     }
 
     /// Checks the Log Matching property on the entries that neither log has compacted.
-    boolean matches(Log other) {
-        boolean same = false;
+    boolean satisfiesLogMatching(Log other) {
+        boolean foundEqualTerm = false;
         for (long index = Math.min(last(), other.last());
                 index > Math.max(base, other.base);
                 index--) {
-            same |= termAt(index) == other.termAt(index);
-            if (same && !at(index).equals(other.at(index))) return false;
+            foundEqualTerm |= termAt(index) == other.termAt(index);
+            if (foundEqualTerm && !entryAt(index).equals(other.entryAt(index))) return false;
         }
         return true;
     }
 
     /// Returns whether this log contains the other server's committed entries, ignoring
     /// compacted ones.
-    boolean hasCommitted(Server other) {
+    boolean hasCommittedEntriesOf(Server other) {
         if (last() < other.commitIndex()) return false;
         for (long index = Math.max(base, other.log().base) + 1;
                 index <= other.commitIndex();
                 index++) {
-            if (!at(index).equals(other.log().at(index))) return false;
+            if (!entryAt(index).equals(other.log().entryAt(index))) return false;
         }
         return true;
     }

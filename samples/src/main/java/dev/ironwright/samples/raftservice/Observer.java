@@ -21,9 +21,10 @@ public record Observer(History history) implements Ghost<Observer> {
             return new Observer(history.invoked(client, Command.of(request.command())));
         }
         var reply = (Reply) step.received().orElseThrow().message();
-        var lane = history.clients().get(client);
-        if (lane.pending().isEmpty() || reply.number() != lane.done().size() + 1) return this;
-        var call = (Command) lane.pending().get().call();
+        var clientHistory = history.clients().get(client);
+        if (clientHistory.pending().isEmpty() || reply.number() != clientHistory.done().size() + 1)
+            return this;
+        var call = (Command) clientHistory.pending().get().call();
         return new Observer(history.returned(client, call.changesMembers() ? "" : reply.result()));
     }
 }

@@ -36,10 +36,13 @@ public sealed interface Part {
     record Leader(Map<HostId, Progress> others, long round, List<Read> reads)
             implements Part, Copyable<Leader> {
 
-        /// Returns the highest value that a majority has reached, using `own` for the leader.
-        long reachedByMajority(Configuration members, long own, ToLongFunction<Progress> reached) {
-            return members.reachedByMajority(
-                    host -> others.containsKey(host) ? reached.applyAsLong(progress(host)) : own);
+        /// Returns the highest value that a majority has reached, using `leaderValue` for the leader.
+        long reachedByMajority(
+                Configuration members, long leaderValue, ToLongFunction<Progress> valueOfFollower) {
+            return members.reachedByMajority(host ->
+                    others.containsKey(host)
+                            ? valueOfFollower.applyAsLong(progress(host))
+                            : leaderValue);
         }
 
         Progress progress(HostId other) {
@@ -56,7 +59,7 @@ public sealed interface Part {
             return with(Leader::reads, append(reads, next));
         }
 
-        boolean isReading(HostId client, long number) {
+        boolean hasPendingRead(HostId client, long number) {
             return reads.stream()
                     .anyMatch(it -> it.client().equals(client) && it.number() == number);
         }
@@ -78,7 +81,7 @@ public sealed interface Part {
         }
 
         /// True when there is an entry that was not sent to every follower.
-        boolean needsToSend(long last) {
+        boolean hasUnsentEntries(long last) {
             return others.values().stream().anyMatch(it -> it.next() <= last);
         }
     }
@@ -96,17 +99,17 @@ public sealed interface Part {
     /// @param round the last heartbeat round acknowledged
     record Progress(long next, long match, long round) implements Copyable<Progress> {
 
-        Progress sent(long last) {
+        Progress recordSend(long last) {
             return with(Progress::next, Math.max(next, last + 1));
         }
 
-        Progress acknowledge(long index, long answered) {
+        Progress acknowledge(long index, long ackedRound) {
             return new Progress(
-                    Math.max(next, index + 1), Math.max(match, index), Math.max(round, answered));
+                    Math.max(next, index + 1), Math.max(match, index), Math.max(round, ackedRound));
         }
 
         /// Resets `next` after resending the entries up to `last`.
-        Progress sentAgain(long last) {
+        Progress recordResend(long last) {
             return with(Progress::next, last + 1);
         }
     }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 @KeyValueService(transactions = true)
 @Replicated(Replacement.class)
 @CompatibleCode(
-        current = "b33e2fab2e8dcaed",
+        current = "016781952a761aa4",
         earlier = {"1447248e3a23c9d8", "57156e0adb0aff9a", "12231cebd0ee7d5e", "4ae87950a12ab2fc"})
 public final class RaftService
         implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Availability, Goals {
@@ -48,7 +48,7 @@ public final class RaftService
                 at.role().stream()
                         .limit(parameters.members())
                         .collect(Collectors.toUnmodifiableSet());
-        return Server.startingWith(members);
+        return Server.initial(members);
     }
 
     /// Limits elections to the terms and candidates that the bounds allow.
@@ -63,7 +63,7 @@ public final class RaftService
 
         @Override
         public String reason() {
-            return "this election is excluded";
+            return "may not be a candidate in this term";
         }
     }
 
@@ -77,7 +77,7 @@ public final class RaftService
 
         @Override
         public String reason() {
-            return "has requested pre-votes";
+            return "has already requested pre-votes";
         }
     }
 

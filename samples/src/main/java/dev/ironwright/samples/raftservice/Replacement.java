@@ -28,19 +28,22 @@ public final class Replacement {
     /// voted in that term, so its vote counts as cast.
     public static Optional<Server> rebuild(
             Server initial, Map<HostId, Server> survivors, Local at) {
-        var donor = initial;
+        var mostUpToDateServer = initial;
         long term = 0;
         for (var survivor : survivors.values()) {
             term = Math.max(term, survivor.term());
-            if (survivor.log().isNewerThan(donor.log().last(), donor.log().lastTerm())) {
-                donor = survivor;
+            if (survivor.log()
+                    .isNewerThan(
+                            mostUpToDateServer.log().last(), mostUpToDateServer.log().lastTerm())) {
+                mostUpToDateServer = survivor;
             }
         }
-        if (!donor.log().configuration().isMajority(survivors.keySet())) return Optional.empty();
+        if (!mostUpToDateServer.log().configuration().isMajority(survivors.keySet()))
+            return Optional.empty();
         return Optional.of(
                 initial.updateTerm(term)
-                        .votingFor(at.self())
-                        .with(Server::log, donor.log())
-                        .with(Server::store, donor.store()));
+                        .voteFor(at.self())
+                        .with(Server::log, mostUpToDateServer.log())
+                        .with(Server::store, mostUpToDateServer.store()));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 public interface Replication {
 
     /// Builds the message for a follower that needs the entries from this index onward.
-    private static FromLeader messageFrom(
+    private static FromLeader replicationMessage(
             long index, Server self, long round, Parameters parameters) {
         var log = self.log();
         if (index <= log.base()) return new InstallSnapshot(self.term(), self.snapshot(), round);
@@ -24,7 +24,7 @@ public interface Replication {
                 index - 1,
                 log.termAt(index - 1),
                 Entry.limitSize(
-                        log.after(index - 1).stream().limit(parameters.batchSize()).toList(),
+                        log.entriesAfter(index - 1).stream().limit(parameters.batchSize()).toList(),
                         parameters.legacy()),
                 self.commitIndex(),
                 round);
@@ -36,20 +36,20 @@ public interface Replication {
         @Override
         public Outcome<Server> step(Server self, Local at) {
             if (!(self.part() instanceof Leader leader)) return skip("is not the leader");
-            boolean hasUnsent = leader.needsRound() || leader.needsToSend(self.log().last());
+            boolean hasUnsent = leader.needsRound() || leader.hasUnsentEntries(self.log().last());
             if (!hasUnsent && now < self.alarm()) return skip("no entry or heartbeat is due");
             var next = leader.needsRound() ? leader.beginningRound() : leader;
-            var sent = new ArrayList<Outcome.Send>();
+            var sends = new ArrayList<Outcome.Send>();
             for (var other : at.peers()) {
                 var progress = leader.progress(other);
-                var message = messageFrom(progress.next(), self, next.round(), parameters);
-                next = next.withProgress(other, progress.sent(message.last()));
-                sent.add(new Outcome.Send(other, message));
+                var message = replicationMessage(progress.next(), self, next.round(), parameters);
+                next = next.withProgress(other, progress.recordSend(message.last()));
+                sends.add(new Outcome.Send(other, message));
             }
             return new Outcome.Move<>(
                     self.with(Server::part, next)
                             .with(Server::alarm, now + parameters.heartbeatPeriod()),
-                    sent,
+                    sends,
                     Optional.empty());
         }
     }
@@ -61,18 +61,20 @@ public interface Replication {
         public Outcome<Server> step(Server self, Packet<AppendEntries> in, Local at) {
             var append = in.message();
             if (append.term() < self.term()) return stay();
-            if (self.leads(append.term())) return stay();
+            if (self.isLeaderInTerm(append.term())) return stay();
             var next = self.updateTerm(append.term()).becomeFollower(now, at, parameters);
             if (!next.log().matchesPrevious(append)) {
                 long index = next.log().retryIndex(append);
                 // All messages in flight fail alike, and each refusal could cost a snapshot.
                 if (append.term() == self.term() && self.awaitsEntries(index, now)) return stay();
-                return to(next.catchingUp(index, now, parameters))
+                return to(next.startCatchUp(index, now, parameters))
                         .send(in.source(), new Refused(next.term(), index));
             }
-            long committed = Math.min(append.commitIndex(), append.last());
-            next = next.with(Server::log, next.log().appendEntries(append)).committing(committed);
-            return to(SizeLimits.compacting(next, self.commitIndex(), parameters))
+            long newCommitIndex = Math.min(append.commitIndex(), append.last());
+            next =
+                    next.with(Server::log, next.log().appendEntries(append))
+                            .commitUpTo(newCommitIndex);
+            return to(SizeLimits.compactIfOversized(next, self.commitIndex(), parameters))
                     .send(in.source(), new Appended(next.term(), append.last(), append.round()));
         }
     }
@@ -84,9 +86,9 @@ public interface Replication {
         public Outcome<Server> step(Server self, Packet<InstallSnapshot> in, Local at) {
             var install = in.message();
             if (install.term() < self.term()) return stay();
-            if (self.leads(install.term())) return stay();
+            if (self.isLeaderInTerm(install.term())) return stay();
             var next = self.updateTerm(install.term()).becomeFollower(now, at, parameters);
-            return to(next.installing(install.snapshot(), parameters))
+            return to(next.installSnapshot(install.snapshot(), parameters))
                     .send(in.source(), new Appended(next.term(), install.last(), install.round()));
         }
     }
@@ -110,13 +112,14 @@ public interface Replication {
     record SendAgain(Parameters parameters) implements Receive<Server, Refused> {
         @Override
         public Outcome<Server> step(Server self, Packet<Refused> in, Local at) {
-            var refused = in.message();
+            var rejection = in.message();
             if (!(self.part() instanceof Leader leader)) return stay();
-            if (refused.term() != self.term()) return stay();
+            if (rejection.term() != self.term()) return stay();
             var progress = leader.progress(in.source());
-            if (refused.index() < progress.match()) return stay();
-            var message = messageFrom(refused.index() + 1, self, leader.round(), parameters);
-            var next = leader.withProgress(in.source(), progress.sentAgain(message.last()));
+            if (rejection.index() < progress.match()) return stay();
+            var message =
+                    replicationMessage(rejection.index() + 1, self, leader.round(), parameters);
+            var next = leader.withProgress(in.source(), progress.recordResend(message.last()));
             return to(self.with(Server::part, next)).send(in.source(), message);
         }
     }
@@ -125,8 +128,8 @@ public interface Replication {
     record ForgetEntries(Parameters parameters) implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {
-            long applied = self.commitIndex() - self.log().base();
-            if (applied <= parameters.logLength()) return skip("no compaction is due");
+            long appliedEntryCount = self.commitIndex() - self.log().base();
+            if (appliedEntryCount <= parameters.logLength()) return skip("no compaction is due");
             long index = self.commitIndex() - parameters.logLength() / 2;
             return to(self.with(Server::log, self.log().compactTo(index)));
         }

@@ -15,7 +15,8 @@ import java.util.Set;
 public interface Requests {
 
     /// Returns the new membership if the command is a valid change.
-    private static Optional<Set<HostId>> changed(Set<HostId> members, Command command, Local at) {
+    private static Optional<Set<HostId>> membersAfter(
+            Set<HostId> members, Command command, Local at) {
         return switch (command) {
             case Command.Add(int server) when server < at.role().size() ->
                     Optional.of(plus(members, at.role().get(server)));
@@ -32,16 +33,16 @@ public interface Requests {
         public Outcome<Server> step(Server self, Packet<Request> in, Local at) {
             var request = in.message();
             if (!self.leads()) return skip("is not the leader");
-            if (self.hasSeen(in.source(), request.number())) return handleRetry(self, in);
+            if (self.hasSeenRequest(in.source(), request.number())) return handleRetry(self, in);
             var command = Command.of(request.command());
             if (command instanceof Command.Get(var key) && command.equals(Command.ofRead(key))) {
-                return read(self, in, key, at);
+                return startRead(self, in, key, at);
             }
             if (command.isEncodedRead()) {
-                return read(self, in, request.command(), at);
+                return startRead(self, in, request.command(), at);
             }
-            var members = changed(self.log().configuration().members(), command, at);
-            if (members.isPresent()) return change(self, in, members.get(), at);
+            var members = membersAfter(self.log().configuration().members(), command, at);
+            if (members.isPresent()) return changeMembership(self, in, members.get(), at);
             if (SizeLimits.isLogFull(self, parameters)) return skip("too many uncommitted entries");
             var text = new KeyValueQuota(parameters.maxStoreBytes()).attachTo(request.command());
             return Leading.append(
@@ -51,36 +52,37 @@ public interface Requests {
         /// Handles a retry: repeats the stored reply if the request has already been applied.
         private Outcome<Server> handleRetry(Server self, Packet<Request> in) {
             return self.store()
-                    .answer(in.source(), in.message().number())
+                    .cachedReply(in.source(), in.message().number())
                     .<Outcome<Server>>map(reply -> to(self).send(in.source(), reply))
                     .orElseGet(this::stay);
         }
 
         /// Starts a read. It is not logged, but waits until a majority confirms the leader.
-        private Outcome<Server> read(Server self, Packet<Request> in, String key, Local at) {
+        private Outcome<Server> startRead(Server self, Packet<Request> in, String key, Local at) {
             long number = in.message().number();
             // Only a legacy leader without peers has pending reads that it has served.
             if (self.leader().others().isEmpty()
-                    && self.hasCommittedInTerm()
-                    && self.leader().isReading(in.source(), number)) {
+                    && self.knowsWhatIsCommitted()
+                    && self.leader().hasPendingRead(in.source(), number)) {
                 var value = Command.ofRead(key).execute(self.store().values()).result();
                 return to(self).send(in.source(), new Reply(number, value));
             }
-            if (self.leader().isReading(in.source(), number)) return stay();
-            if (SizeLimits.areReadsFull(self, parameters)) return skip("too many pending reads");
+            if (self.leader().hasPendingRead(in.source(), number)) return stay();
+            if (SizeLimits.isReadQueueFull(self, parameters)) return skip("too many pending reads");
             var leader = self.leader().addRead(in.source(), number, key);
             return Leading.advanceCommitIndex(self.with(Server::part, leader), at, parameters);
         }
 
         /// Adds or removes one server. The leader must first commit an entry in its own term.
-        private Outcome<Server> change(
+        private Outcome<Server> changeMembership(
                 Server self, Packet<Request> in, Set<HostId> members, Local at) {
-            var latest = self.log().configuration();
-            if (latest.index() > self.commitIndex())
-                return skip("the last change is not committed");
-            if (!self.hasCommittedInTerm()) return skip("has committed nothing in its term");
-            var added = difference(members, latest.members());
-            if (!self.leader().hasCaughtUp(added, self.commitIndex() - parameters.batchSize())) {
+            var latestConfig = self.log().configuration();
+            if (latestConfig.index() > self.commitIndex())
+                return skip("the last membership change is not committed");
+            if (!self.knowsWhatIsCommitted()) return skip("has committed nothing in its term");
+            var addedServers = difference(members, latestConfig.members());
+            if (!self.leader()
+                    .hasCaughtUp(addedServers, self.commitIndex() - parameters.batchSize())) {
                 return skip("the new server has not caught up");
             }
             return Leading.append(

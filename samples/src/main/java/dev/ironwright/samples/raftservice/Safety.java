@@ -16,7 +16,7 @@ public interface Safety {
         @Override
         public boolean holds() {
             return sent.source().equals(leader.id())
-                    || !leader.state().leads(sent.message().term());
+                    || !leader.state().isLeaderInTerm(sent.message().term());
         }
     }
 
@@ -24,7 +24,7 @@ public interface Safety {
     record LogMatching(At<Server> one, At<Server> other) implements Invariant {
         @Override
         public boolean holds() {
-            return one.state().log().matches(other.state().log());
+            return one.state().log().satisfiesLogMatching(other.state().log());
         }
     }
 
@@ -34,7 +34,7 @@ public interface Safety {
         public boolean holds() {
             return !leader.state().leads()
                     || leader.state().term() < other.state().term()
-                    || leader.state().log().hasCommitted(other.state());
+                    || leader.state().log().hasCommittedEntriesOf(other.state());
         }
     }
 
@@ -79,8 +79,8 @@ public interface Safety {
         @Override
         public Answer<Map<String, String>> execute(Map<String, String> values, Command command) {
             if (command.changesMembers()) return new Answer<>(values, "");
-            var done = command.execute(values);
-            return new Answer<>(done.values(), done.result());
+            var execution = command.execute(values);
+            return new Answer<>(execution.values(), execution.result());
         }
     }
 }

@@ -26,9 +26,9 @@ public record Server(
         long alarm)
         implements Copyable<Server> {
 
-    static Server startingWith(Set<HostId> members) {
+    static Server initial(Set<HostId> members) {
         return new Server(
-                0, Optional.empty(), Log.startingWith(members), Store.EMPTY, new Follower(), 0, 0);
+                0, Optional.empty(), Log.initial(members), Store.EMPTY, new Follower(), 0, 0);
     }
 
     long commitIndex() {
@@ -44,21 +44,21 @@ public record Server(
         return (Leader) part;
     }
 
-    boolean leads(long inTerm) {
+    boolean isLeaderInTerm(long inTerm) {
         return leads() && term == inTerm;
     }
 
     /// Returns whether an entry of the current term is committed, so the commit index is
     /// current.
-    boolean hasCommittedInTerm() {
+    boolean knowsWhatIsCommitted() {
         return log.termAt(commitIndex()) == term;
     }
 
     /// Whether this request of a client was applied, or waits in the log for that.
-    boolean hasSeen(HostId client, long number) {
+    boolean hasSeenRequest(HostId client, long number) {
         if (store.hasApplied(client, number)) return true;
         for (long index = commitIndex() + 1; index <= log.last(); index++) {
-            if (log.at(index).isForRequest(client, number)) return true;
+            if (log.entryAt(index).isForRequest(client, number)) return true;
         }
         return false;
     }
@@ -83,7 +83,7 @@ public record Server(
 
     /// Waits for the entries after an index. A snapshot delays the heartbeats behind it, so the
     /// server neither starts nor supports a pre-vote in the meantime.
-    Server catchingUp(long index, long now, Parameters parameters) {
+    Server startCatchUp(long index, long now, Parameters parameters) {
         if (parameters.catchUpTimeout() == 0) return this;
         long deadline = now + parameters.catchUpTimeout();
         return with(Server::part, new Part.CatchingUp(index, deadline))
@@ -100,15 +100,18 @@ public record Server(
 
     /// Installs a snapshot. A log that contains the snapshot's last entry is kept, because the
     /// leader may have counted its later entries.
-    Server installing(Snapshot snapshot, Parameters parameters) {
+    Server installSnapshot(Snapshot snapshot, Parameters parameters) {
         long index = snapshot.index();
         if (index <= commitIndex()) return this;
-        boolean matches = index < log.last() && log.termAt(index) == snapshot.term();
-        var next = matches && !parameters.legacy() ? log.compactTo(index) : Log.after(snapshot);
+        boolean hasSnapshotEntry = index < log.last() && log.termAt(index) == snapshot.term();
+        var next =
+                hasSnapshotEntry && !parameters.legacy()
+                        ? log.compactTo(index)
+                        : Log.fromSnapshot(snapshot);
         return with(Server::log, next).with(Server::store, snapshot.store());
     }
 
-    Server votingFor(HostId candidate) {
+    Server voteFor(HostId candidate) {
         return with(Server::votedFor, Optional.of(candidate));
     }
 
@@ -118,10 +121,10 @@ public record Server(
     }
 
     /// Applies the log up to an index.
-    Server committing(long index) {
+    Server commitUpTo(long index) {
         var next = store;
         while (next.applied() < index) {
-            next = next.applying(log.at(next.applied() + 1));
+            next = next.applyEntry(log.entryAt(next.applied() + 1));
         }
         return with(Server::store, next);
     }
@@ -133,18 +136,18 @@ public record Server(
     /// Returns whether the server may start an election. Until its removal is committed, it may
     /// have the only log that can win one, although its own vote does not count.
     boolean mayCampaign(HostId self, Parameters parameters) {
-        if (log.configuration().has(self)) return true;
-        return !parameters.legacy() && isLeaving(self);
+        if (log.configuration().hasMember(self)) return true;
+        return !parameters.legacy() && isRemovalPending(self);
     }
 
-    private boolean isLeaving(HostId self) {
-        long change = log.configuration().index();
-        return change > commitIndex() && log.configurationAt(change - 1).has(self);
+    private boolean isRemovalPending(HostId self) {
+        long configIndex = log.configuration().index();
+        return configIndex > commitIndex() && log.configurationAt(configIndex - 1).hasMember(self);
     }
 
     /// Returns whether the server's removal is committed.
     boolean isRemoved(HostId self) {
-        var newest = log.configuration();
-        return newest.index() <= commitIndex() && !newest.has(self);
+        var latestConfig = log.configuration();
+        return latestConfig.index() <= commitIndex() && !latestConfig.hasMember(self);
     }
 }

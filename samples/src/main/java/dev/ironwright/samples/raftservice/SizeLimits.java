@@ -8,10 +8,10 @@ package dev.ironwright.samples.raftservice;
 final class SizeLimits {
 
     /// The number of entries between measurements. A large entry exceeds `limit / PERIOD`.
-    private static final int PERIOD = 1024;
+    private static final int ENTRIES_PER_SIZE_CHECK = 1024;
 
     /// The approximate size of an item without its text.
-    private static final int OVERHEAD = 64;
+    private static final int ITEM_OVERHEAD_BYTES = 64;
 
     private SizeLimits() {}
 
@@ -19,16 +19,16 @@ final class SizeLimits {
     static boolean isLogFull(Server self, Parameters parameters) {
         long bytes = 0;
         for (long index = self.commitIndex() + 1; index <= self.log().last(); index++) {
-            bytes += size(self.log().at(index));
+            bytes += sizeInBytes(self.log().entryAt(index));
         }
         return !parameters.legacy() && bytes >= parameters.bufferBytes();
     }
 
     /// Returns whether the leader must serve pending reads before it accepts another.
-    static boolean areReadsFull(Server self, Parameters parameters) {
+    static boolean isReadQueueFull(Server self, Parameters parameters) {
         long bytes = 0;
         for (var read : self.leader().reads()) {
-            bytes += OVERHEAD + read.key().length();
+            bytes += ITEM_OVERHEAD_BYTES + read.key().length();
         }
         return !parameters.legacy() && bytes >= parameters.bufferBytes();
     }
@@ -36,30 +36,33 @@ final class SizeLimits {
     /// Compacts the log to half of the limit if it exceeds the limit.
     ///
     /// @param before the commit index before this step
-    static Server compacting(Server self, long before, Parameters parameters) {
+    static Server compactIfOversized(Server self, long before, Parameters parameters) {
         var log = self.log();
-        boolean isDue = self.commitIndex() / PERIOD > before / PERIOD;
+        boolean isSizeCheckDue =
+                self.commitIndex() / ENTRIES_PER_SIZE_CHECK > before / ENTRIES_PER_SIZE_CHECK;
         for (long index = before + 1; index <= self.commitIndex(); index++) {
-            isDue |= size(log.at(index)) > parameters.bufferBytes() / PERIOD;
+            isSizeCheckDue |=
+                    sizeInBytes(log.entryAt(index))
+                            > parameters.bufferBytes() / ENTRIES_PER_SIZE_CHECK;
         }
-        if (!isDue || parameters.legacy()) return self;
+        if (!isSizeCheckDue || parameters.legacy()) return self;
         long bytes = 0;
         for (var entry : log.entries()) {
-            bytes += size(entry);
+            bytes += sizeInBytes(entry);
         }
         if (bytes <= parameters.bufferBytes()) return self;
         long index = log.base();
-        long last = lastCompactable(self);
+        long last = lastCompactableIndex(self);
         while (index < last && bytes > parameters.bufferBytes() / 2) {
             index++;
-            bytes -= size(log.at(index));
+            bytes -= sizeInBytes(log.entryAt(index));
         }
         return self.with(Server::log, log.compactTo(index));
     }
 
     /// A leader keeps unsent entries, which would otherwise cost a snapshot. It sends without
     /// waiting for acknowledgements, so a follower that is down does not delay compaction.
-    private static long lastCompactable(Server self) {
+    private static long lastCompactableIndex(Server self) {
         long index = self.commitIndex();
         if (self.part() instanceof Part.Leader leader) {
             for (var progress : leader.others().values()) {
@@ -69,9 +72,9 @@ final class SizeLimits {
         return index;
     }
 
-    private static long size(Entry entry) {
+    private static long sizeInBytes(Entry entry) {
         return entry.content() instanceof Entry.Execute execute
-                ? OVERHEAD + execute.text().length()
-                : OVERHEAD;
+                ? ITEM_OVERHEAD_BYTES + execute.text().length()
+                : ITEM_OVERHEAD_BYTES;
     }
 }

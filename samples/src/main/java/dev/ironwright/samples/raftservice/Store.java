@@ -23,12 +23,12 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
 
     public Store {
         values = KeyValueTable.copyOf(values);
-        sessions = persistent(sessions);
+        sessions = toPersistentMap(sessions);
     }
 
     /// Converts a map to a persistent one, unless it already is.
-    static <K extends Comparable<? super K>, V> TreePMap<K, V> persistent(Map<K, V> map) {
-        return map instanceof TreePMap<K, V> shared ? shared : TreePMap.from(map);
+    static <K extends Comparable<? super K>, V> TreePMap<K, V> toPersistentMap(Map<K, V> map) {
+        return map instanceof TreePMap<K, V> persistentMap ? persistentMap : TreePMap.from(map);
     }
 
     /// The number of sessions that remain after an eviction.
@@ -41,49 +41,49 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
     }
 
     /// The answer to this request of the client, if it is the newest applied one or has expired.
-    Optional<Reply> answer(HostId client, long number) {
+    Optional<Reply> cachedReply(HostId client, long number) {
         return session(client)
                 .filter(it -> it.number() == number)
                 .map(Session::result)
-                .or(() -> table(sessions).rejection(client, number))
+                .or(() -> sessionTable(sessions).rejection(client, number))
                 .map(result -> new Reply(number, result));
     }
 
     /// Whether this request of the client or a newer one was applied, or may have been.
     boolean hasApplied(HostId client, long number) {
         return session(client).stream().anyMatch(it -> it.number() >= number)
-                || table(sessions).rejection(client, number).isPresent();
+                || sessionTable(sessions).rejection(client, number).isPresent();
     }
 
     /// The store after the next entry. A request that was applied before changes nothing.
-    Store applying(Entry entry) {
+    Store applyEntry(Entry entry) {
         if (!(entry.content() instanceof Entry.Asked request)
                 || hasApplied(request.client(), request.number())) {
             return new Store(applied + 1, values, sessions);
         }
-        var done =
+        var execution =
                 request instanceof Entry.Execute execute
                         ? executeWithinQuota(execute.text())
-                        : new Command.Done(values, "done");
-        var session = new Session(request.number(), done.result());
-        var next = persistent(sessions).plus(request.client(), session);
-        if (next.size() > sessions.size()) next = next.minusAll(table(next).evictions());
-        for (var client : table(next).repliesToDiscard(request.client(), Session::result)) {
+                        : new Command.CommandResult(values, "done");
+        var session = new Session(request.number(), execution.result());
+        var next = toPersistentMap(sessions).plus(request.client(), session);
+        if (next.size() > sessions.size()) next = next.minusAll(sessionTable(next).evictions());
+        for (var client : sessionTable(next).repliesToDiscard(request.client(), Session::result)) {
             long number = session(client).orElseThrow().number();
             next = next.plus(client, new Session(number, SessionTable.discardedReply(number)));
         }
-        return new Store(applied + 1, done.values(), next);
+        return new Store(applied + 1, execution.values(), next);
     }
 
-    private Command.Done executeWithinQuota(String logged) {
-        var quota = KeyValueQuota.attachedTo(logged);
-        var done = Command.of(KeyValueQuota.detachFrom(logged)).execute(values);
-        return quota.allows(values, done.values())
-                ? done
-                : new Command.Done(values, quota.rejection());
+    private Command.CommandResult executeWithinQuota(String loggedCommand) {
+        var quota = KeyValueQuota.attachedTo(loggedCommand);
+        var execution = Command.of(KeyValueQuota.detachFrom(loggedCommand)).execute(values);
+        return quota.allows(values, execution.values())
+                ? execution
+                : new Command.CommandResult(values, quota.rejection());
     }
 
-    private static SessionTable<Session> table(Map<HostId, Session> sessions) {
+    private static SessionTable<Session> sessionTable(Map<HostId, Session> sessions) {
         return new SessionTable<>(sessions, Session::number, SESSIONS);
     }
 }

@@ -73,7 +73,7 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
             if (self.readers.contains(actor)) {
                 return to(self.with(Resource::readers, minus(self.readers, actor)));
             }
-            if (!self.writers.contains(actor)) return skip("neither reads nor writes");
+            if (!self.writers.contains(actor)) return skip("is neither reading nor writing");
             return to(self.with(Resource::writers, minus(self.writers, actor)));
         }
     }

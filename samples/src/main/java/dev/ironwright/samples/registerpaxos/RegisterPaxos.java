@@ -19,7 +19,7 @@ import java.util.Set;
 /// previously accepted value is reported. It then announces the decision to the other servers
 /// and the client. Only servers that know the decision serve reads. Each client writes once and
 /// then reads from the next server. The model is ported from Stateright.
-@CompatibleCode(current = "47a31ab7b52e29a5", earlier = "dc402c3abd451e7f")
+@CompatibleCode(current = "557931b98b036977", earlier = "dc402c3abd451e7f")
 public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
 
     /// The register's initial value.
@@ -57,7 +57,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
             implements Copyable<Attempt> {
 
         /// Returns the proposal of the highest reported ballot, or otherwise this server's own.
-        Proposal safeProposal() {
+        Proposal safe() {
             return prepared.values().stream()
                     .flatMap(Optional::stream)
                     .max(Comparator.comparing(Vote::ballot))
@@ -81,7 +81,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     /// @param awaited the pending request; empty when the client is done
     public record Client(int number, Optional<Integer> awaited) {
 
-        boolean awaits(int request) {
+        boolean awaitsReplyTo(int request) {
             return awaited.equals(Optional.of(request));
         }
     }
@@ -156,36 +156,36 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public Setup setup(Bounds bounds) {
         var history = History.of(bounds.clients);
         for (int client = 0; client < bounds.clients; client++) {
-            history = history.invoked(client, new Register.Write(valueOf(client)));
+            history = history.invoked(client, new Register.Write(valueWrittenBy(client)));
         }
         return new Setup()
-                .hosts(Server.class, bounds.servers, at -> Outcome.to(idle(at)))
-                .hosts(Client.class, bounds.clients, at -> start(bounds, at))
+                .hosts(Server.class, bounds.servers, at -> Outcome.to(initialServer(at)))
+                .hosts(Client.class, bounds.clients, at -> startClient(bounds, at))
                 .over(Network.UNORDERED)
                 .ghost(new Observed(history));
     }
 
-    private static Server idle(Local at) {
+    private static Server initialServer(Local at) {
         var ballot = new Ballot(0, at.hosts(Server.class).getFirst());
         return new Server(ballot, Optional.empty(), Optional.empty(), false);
     }
 
-    private static Outcome<Client> start(Bounds bounds, Local at) {
-        int number = bounds.servers + at.index();
-        return Outcome.to(new Client(number, Optional.of(number)))
-                .send(serverFor(number, at), new Put(number, valueOf(at.index())));
+    private static Outcome<Client> startClient(Bounds bounds, Local at) {
+        int hostIndex = bounds.servers + at.index();
+        return Outcome.to(new Client(hostIndex, Optional.of(hostIndex)))
+                .send(serverFor(hostIndex, at), new Put(hostIndex, valueWrittenBy(at.index())));
     }
 
-    private static char valueOf(int client) {
+    private static char valueWrittenBy(int client) {
         return (char) ('A' + client);
     }
 
-    private static HostId serverFor(int number, Local at) {
+    private static HostId serverFor(int hostIndex, Local at) {
         var servers = at.hosts(Server.class);
-        return servers.get(number % servers.size());
+        return servers.get(hostIndex % servers.size());
     }
 
-    private static boolean isMajority(int servers, Local at) {
+    private static boolean isSmallestMajority(int servers, Local at) {
         return servers == at.role().size() / 2 + 1;
     }
 
@@ -193,7 +193,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Propose() implements Receive<Server, Put> {
         @Override
         public Outcome<Server> step(Server self, Packet<Put> in, Local at) {
-            if (self.decided) return skip("knows the decision");
+            if (self.decided) return skip("already knows the decision");
             if (self.attempt.isPresent()) return skip("has already started a ballot");
             var put = in.message();
             var ballot = new Ballot(self.ballot.round() + 1, at.self());
@@ -212,7 +212,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         @Override
         public Outcome<Server> step(Server self, Packet<Prepare> in, Local at) {
             var ballot = in.message().ballot();
-            if (self.decided) return skip("knows the decision");
+            if (self.decided) return skip("already knows the decision");
             if (self.ballot.compareTo(ballot) >= 0) return skip("the ballot is not higher");
             return to(self.with(Server::ballot, ballot))
                     .send(in.source(), new Prepared(ballot, self.accepted));
@@ -223,23 +223,21 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Choose() implements Receive<Server, Prepared> {
         @Override
         public Outcome<Server> step(Server self, Packet<Prepared> in, Local at) {
-            if (self.decided) return skip("knows the decision");
+            if (self.decided) return skip("already knows the decision");
             if (!self.ballot.equals(in.message().ballot())) return skip("the ballot is stale");
             var attempt = self.attempt.orElseThrow();
             attempt =
                     attempt.with(
                             Attempt::prepared,
                             put(attempt.prepared, in.source(), in.message().accepted()));
-            if (!isMajority(attempt.prepared().size(), at)) {
+            if (!isSmallestMajority(attempt.prepared().size(), at)) {
                 return to(self.with(Server::attempt, Optional.of(attempt)));
             }
-            var chosen =
+            var phase2Attempt =
                     new Attempt(
-                            attempt.safeProposal(),
-                            attempt.prepared,
-                            plus(attempt.acceptors, at.self()));
-            var vote = new Vote(self.ballot, chosen.proposal());
-            return to(new Server(self.ballot, Optional.of(chosen), Optional.of(vote), false))
+                            attempt.safe(), attempt.prepared, plus(attempt.acceptors, at.self()));
+            var vote = new Vote(self.ballot, phase2Attempt.proposal());
+            return to(new Server(self.ballot, Optional.of(phase2Attempt), Optional.of(vote), false))
                     .broadcast(at.peers(), new Accept(vote));
         }
     }
@@ -249,7 +247,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         @Override
         public Outcome<Server> step(Server self, Packet<Accept> in, Local at) {
             var vote = in.message().vote();
-            if (self.decided) return skip("knows the decision");
+            if (self.decided) return skip("already knows the decision");
             if (self.ballot.compareTo(vote.ballot()) > 0) return skip("has seen a higher ballot");
             return to(new Server(vote.ballot(), self.attempt, Optional.of(vote), false))
                     .send(in.source(), new Accepted(vote.ballot()));
@@ -260,11 +258,11 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Decide() implements Receive<Server, Accepted> {
         @Override
         public Outcome<Server> step(Server self, Packet<Accepted> in, Local at) {
-            if (self.decided) return skip("knows the decision");
+            if (self.decided) return skip("already knows the decision");
             if (!self.ballot.equals(in.message().ballot())) return skip("the ballot is stale");
             var attempt = self.attempt.orElseThrow();
             attempt = attempt.with(Attempt::acceptors, plus(attempt.acceptors, in.source()));
-            if (!isMajority(attempt.acceptors().size(), at)) {
+            if (!isSmallestMajority(attempt.acceptors().size(), at)) {
                 return to(self.with(Server::attempt, Optional.of(attempt)));
             }
             var proposal = attempt.proposal();
@@ -279,7 +277,7 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         @Override
         public Outcome<Server> step(Server self, Packet<Decided> in, Local at) {
             var vote = in.message().vote();
-            if (self.decided) return skip("knows the decision");
+            if (self.decided) return skip("already knows the decision");
             return to(new Server(vote.ballot(), self.attempt, Optional.of(vote), true));
         }
     }
@@ -298,7 +296,8 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Ask() implements Receive<Client, PutOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<PutOk> in, Local at) {
-            if (!self.awaits(in.message().request())) return skip("is not awaiting this reply");
+            if (!self.awaitsReplyTo(in.message().request()))
+                return skip("is not awaiting this reply");
             int request = 2 * self.number;
             return to(new Client(self.number, Optional.of(request)))
                     .send(serverFor(self.number + 1, at), new Get(request));
@@ -309,7 +308,8 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Finish() implements Receive<Client, GetOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<GetOk> in, Local at) {
-            if (!self.awaits(in.message().request())) return skip("is not awaiting this reply");
+            if (!self.awaitsReplyTo(in.message().request()))
+                return skip("is not awaiting this reply");
             return to(new Client(self.number, Optional.empty()));
         }
     }

@@ -44,14 +44,14 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         }
 
         /// After this number was written.
-        Ring published(int number) {
+        Ring publish(int number) {
             int slot = slot(number);
             return new Ring(
                     replace(places, slot, number), replace(writing, slot, false), claimed, read);
         }
 
         /// After a reader has read its next number.
-        Ring reading(int reader) {
+        Ring advanceReader(int reader) {
             return with(Ring::read, replace(read, reader, read.get(reader) + 1));
         }
     }
@@ -85,7 +85,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         public Outcome<Writer> step(Writer self, Ring ring, Local at) {
             if (self.writes > 0) return skip("is writing");
             int next = ring.claimed + 1;
-            if (next > bounds.numbers()) return skip("all values are written");
+            if (next > bounds.numbers()) return skip("all sequence numbers are claimed");
             if (Collections.min(ring.read) + bounds.size() < next) return skip("the ring is full");
             return to(new Writer(next)).write(ring.claiming());
         }
@@ -96,7 +96,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         @Override
         public Outcome<Writer> step(Writer self, Ring ring, Local at) {
             if (self.writes == 0) return skip("is not writing");
-            return to(new Writer(0)).write(ring.published(self.writes));
+            return to(new Writer(0)).write(ring.publish(self.writes));
         }
     }
 
@@ -106,7 +106,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         public Outcome<Reader> step(Reader self, Ring ring, Local at) {
             if (self.reads > 0) return skip("is reading");
             int next = ring.read.get(at.index()) + 1;
-            if (ring.places.get(ring.slot(next)) != next) return skip("is not published yet");
+            if (ring.places.get(ring.slot(next)) != next) return skip("next slot is unpublished");
             return to(new Reader(next));
         }
     }
@@ -116,7 +116,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
         @Override
         public Outcome<Reader> step(Reader self, Ring ring, Local at) {
             if (self.reads == 0) return skip("is not reading");
-            return to(new Reader(0)).write(ring.reading(at.index()));
+            return to(new Reader(0)).write(ring.advanceReader(at.index()));
         }
     }
 

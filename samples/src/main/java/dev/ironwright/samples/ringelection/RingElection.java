@@ -12,6 +12,7 @@ import java.util.Set;
 /// A candidate sends its identifier to its neighbour over a FIFO channel. A node forwards a
 /// higher identifier, which means that it has lost, and discards a lower one. A node that
 /// receives its own identifier becomes the leader.
+@CompatibleCode(current = "dcd276b3c953df79", earlier = "61b4563c6ce6554d")
 public final class RingElection implements Protocol<RingElection.Bounds> {
 
     /// The distinct identifiers of the nodes, in ring order.
@@ -27,13 +28,13 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
         }
 
         /// The index of the node with the highest identifier.
-        int greatest() {
+        int indexOfMaxId() {
             return ids.indexOf(Collections.max(ids));
         }
 
         /// The index of the node that is this many hops after it.
-        int after(int hops) {
-            return (greatest() + hops) % ids.size();
+        int indexAfterMaxId(int hops) {
+            return (indexOfMaxId() + hops) % ids.size();
         }
     }
 
@@ -53,21 +54,21 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
 
     @Override
     public Setup setup(Bounds bounds) {
-        var ring =
+        var setup =
                 new Setup()
                         .hosts(
                                 Node.class,
                                 bounds.ids.size(),
                                 at -> Outcome.to(new Node(bounds.ids.get(at.index()), Status.IDLE)))
                         .over(Network.ORDERED);
-        return bounds.fair ? ring.roundRobin() : ring;
+        return bounds.fair ? setup.roundRobin() : setup;
     }
 
     /// An idle node becomes a candidate.
     public record Start() implements HostAction<Node> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
-            if (self.status != Status.IDLE) return skip("takes part already");
+            if (self.status != Status.IDLE) return skip("is already a participant");
             return to(new Node(self.name, Status.CANDIDATE))
                     .send(at.next(), new Candidacy(self.name));
         }
@@ -78,9 +79,9 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
     public record Hear() implements Receive<Node, Candidacy> {
         @Override
         public Outcome<Node> step(Node self, Packet<Candidacy> in, Local at) {
-            int name = in.message().name();
-            if (name < self.name) return stay();
-            if (name == self.name) return to(new Node(self.name, Status.LEADER));
+            int candidateId = in.message().name();
+            if (candidateId < self.name) return stay();
+            if (candidateId == self.name) return to(new Node(self.name, Status.LEADER));
             return to(new Node(self.name, Status.LOST)).send(at.next(), in.message());
         }
     }
@@ -112,14 +113,18 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
         @Override
         public List<Link> links() {
             var links = new ArrayList<Link>();
-            var idle = nodeAt(0).state().status() == Status.IDLE;
+            var isMaxIdNodeIdle = nodeAfterMaxId(0).state().status() == Status.IDLE;
             links.add(
-                    link("the greatest does not stand yet", idle).by(Start.class, nodeAt(0).id()));
+                    link("the greatest does not stand yet", isMaxIdNodeIdle)
+                            .by(Start.class, nodeAfterMaxId(0).id()));
             for (int hop = 1; hop <= bounds.ids.size(); hop++) {
-                for (int ahead = bounds.ids.size() - 1; ahead >= 0; ahead--) {
-                    var name = "its name is on hop %d, behind %d others".formatted(hop, ahead);
-                    var in = ahead(hop) == ahead;
-                    links.add(link(name, in).by(Hear.class, nodeAt(hop).id()));
+                for (int queuePosition = bounds.ids.size() - 1;
+                        queuePosition >= 0;
+                        queuePosition--) {
+                    var label =
+                            "its name is on hop %d, behind %d others".formatted(hop, queuePosition);
+                    var isAtPosition = maxIdQueuePosition(hop) == queuePosition;
+                    links.add(link(label, isAtPosition).by(Hear.class, nodeAfterMaxId(hop).id()));
                 }
             }
             return links;
@@ -127,21 +132,21 @@ public final class RingElection implements Protocol<RingElection.Bounds> {
 
         @Override
         public boolean reached() {
-            return nodeAt(0).state().status() == Status.LEADER;
+            return nodeAfterMaxId(0).state().status() == Status.LEADER;
         }
 
-        private At<Node> nodeAt(int hops) {
-            return nodes.all().get(bounds.after(hops));
+        private At<Node> nodeAfterMaxId(int hops) {
+            return nodes.all().get(bounds.indexAfterMaxId(hops));
         }
 
         /// Returns the index of the highest candidate's message in a node's queue, or -1.
-        private int ahead(int hop) {
-            var greatest = new Candidacy(nodeAt(0).state().name());
+        private int maxIdQueuePosition(int hop) {
+            var maxIdCandidacy = new Candidacy(nodeAfterMaxId(0).state().name());
             return sent.stream()
-                    .filter(packet -> packet.destination().equals(nodeAt(hop).id()))
+                    .filter(packet -> packet.destination().equals(nodeAfterMaxId(hop).id()))
                     .map(Packet::message)
                     .toList()
-                    .indexOf(greatest);
+                    .indexOf(maxIdCandidacy);
         }
     }
 

@@ -28,7 +28,7 @@ import dev.ironwright.samples.ringelection.RingElectionLemmas.PassedNodesAreLowe
 interface RingElectionLemmas {
 
     /// Returns true if `first` comes before `second` on the ring, starting from `origin`.
-    private static boolean comesFirst(HostId origin, HostId first, HostId second) {
+    private static boolean precedesOnRing(HostId origin, HostId first, HostId second) {
         return Integer.compareUnsigned(
                         first.index() - origin.index(), second.index() - origin.index())
                 < 0;
@@ -50,7 +50,7 @@ interface RingElectionLemmas {
         @Override
         public boolean holds() {
             return candidate.state().name() != candidacy.message().name()
-                    || !comesFirst(node.id(), candidacy.source(), candidate.id())
+                    || !precedesOnRing(node.id(), candidacy.source(), candidate.id())
                     || node.state().name() < candidacy.message().name();
         }
     }

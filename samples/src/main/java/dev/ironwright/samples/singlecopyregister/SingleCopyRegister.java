@@ -90,7 +90,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
         }
         return new Setup()
                 .hosts(Server.class, bounds.servers, _ -> Outcome.to(new Server(EMPTY)))
-                .hosts(Client.class, bounds.clients, at -> start(bounds, at))
+                .hosts(Client.class, bounds.clients, at -> initialClient(bounds, at))
                 .over(Network.UNORDERED)
                 .ghost(new Observed(history));
     }
@@ -104,7 +104,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
         return servers.get(number % servers.size());
     }
 
-    private static Outcome<Client> start(Bounds bounds, Local at) {
+    private static Outcome<Client> initialClient(Bounds bounds, Local at) {
         int number = bounds.servers + at.index();
         return Outcome.to(new Client(number, Optional.of(number)))
                 .send(serverFor(number, at), new Put(number, valueOf(at.index())));

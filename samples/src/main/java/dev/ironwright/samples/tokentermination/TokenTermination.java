@@ -24,7 +24,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
             @Default("3") @Range(min = 1, max = 10) int nodes, @Default("false") boolean fair) {
 
         /// The nodes by number.
-        public List<Integer> ring() {
+        public List<Integer> nodeIndexes() {
             return range(0, nodes - 1);
         }
     }
@@ -44,7 +44,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
     /// @param color the color of the token
     public record Ring(List<Node> nodes, int token, Color color) implements Copyable<Ring> {
 
-        Node at(int node) {
+        Node nodeAt(int node) {
             return nodes.get(node);
         }
 
@@ -67,7 +67,7 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         TOKEN_IS_BLACK;
 
         boolean appliesTo(Ring ring) {
-            var holder = ring.at(ring.token);
+            var holder = ring.nodeAt(ring.token);
             return switch (this) {
                 case NODE_IS_DONE -> !holder.active();
                 case NODE_IS_BLACK -> holder.color() == Color.BLACK;
@@ -79,24 +79,25 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
     /// The nodes start active or not, in any color, and a black token is anywhere.
     @Override
     public Setup setup(Bounds bounds) {
-        var starts =
-                rings(bounds.nodes)
+        var initialStates =
+                nodeStateCombinations(bounds.nodes)
                         .flatMap(nodes ->
-                                bounds.ring().stream()
+                                bounds.nodeIndexes().stream()
                                         .map(token -> new Ring(nodes, token, Color.BLACK)))
                         .toList();
-        var ring = new Setup().shared(starts);
-        return bounds.fair ? ring.weaklyFair(InitiateProbe.class, PassToken.class) : ring;
+        var setup = new Setup().shared(initialStates);
+        return bounds.fair ? setup.weaklyFair(InitiateProbe.class, PassToken.class) : setup;
     }
 
     /// Returns every combination of node states for a ring of the given size.
-    private static Stream<List<Node>> rings(int nodes) {
+    private static Stream<List<Node>> nodeStateCombinations(int nodes) {
         return nodes == 0
                 ? Stream.of(List.of())
-                : rings(nodes - 1).flatMap(ring -> anyNode().map(node -> append(ring, node)));
+                : nodeStateCombinations(nodes - 1)
+                        .flatMap(ring -> allNodeStates().map(node -> append(ring, node)));
     }
 
-    private static Stream<Node> anyNode() {
+    private static Stream<Node> allNodeStates() {
         return Stream.of(Color.values())
                 .flatMap(color -> Stream.of(new Node(true, color), new Node(false, color)));
     }
@@ -106,65 +107,67 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         @Override
         public Outcome<Ring> step(Ring ring) {
             if (ring.token != 0) return skip("a probe is in progress");
-            if (reason == Reason.NODE_IS_DONE) return skip("an idle node is no reason for a probe");
-            if (!reason.appliesTo(ring)) return skip("the given reason does not apply");
-            var white = ring.withNode(0, ring.at(0).active(), Color.WHITE);
-            return to(new Ring(white.nodes, ring.nodes.size() - 1, Color.WHITE));
+            if (reason == Reason.NODE_IS_DONE) return skip("a probe needs a black node or token");
+            if (!reason.appliesTo(ring)) return skip("the chosen guard is false");
+            var withWhiteHolder = ring.withNode(0, ring.nodeAt(0).active(), Color.WHITE);
+            return to(new Ring(withWhiteHolder.nodes, ring.nodes.size() - 1, Color.WHITE));
         }
     }
 
     /// A node forwards the token if it is idle or the round is already inconclusive.
-    public record PassToken(@In("ring") int node, Reason reason) implements SharedAction<Ring> {
+    public record PassToken(@In("nodeIndexes") int node, Reason reason)
+            implements SharedAction<Ring> {
         @Override
         public Outcome<Ring> step(Ring ring) {
-            var self = ring.at(node);
+            var self = ring.nodeAt(node);
             if (node == 0) return skip("node 0 only initiates probes");
             if (ring.token != node) return skip("does not have the token");
-            if (!reason.appliesTo(ring)) return skip("the given reason does not apply");
-            var white = ring.withNode(node, self.active(), Color.WHITE);
+            if (!reason.appliesTo(ring)) return skip("the chosen guard is false");
+            var withWhiteHolder = ring.withNode(node, self.active(), Color.WHITE);
             var color = self.color() == Color.BLACK ? Color.BLACK : ring.color;
-            return to(new Ring(white.nodes, node - 1, color));
+            return to(new Ring(withWhiteHolder.nodes, node - 1, color));
         }
     }
 
     /// An active node sends a message, which immediately activates the receiver.
-    public record SendMessage(@In("ring") int node, @In("ring") int receiver)
+    public record SendMessage(@In("nodeIndexes") int node, @In("nodeIndexes") int receiver)
             implements SharedAction<Ring> {
         @Override
         public Outcome<Ring> step(Ring ring) {
-            var self = ring.at(node);
+            var self = ring.nodeAt(node);
             if (node == receiver) return skip("cannot send to itself");
             if (!self.active()) return skip("is not active");
             return to(
-                    ring.withNode(receiver, true, ring.at(receiver).color())
+                    ring.withNode(receiver, true, ring.nodeAt(receiver).color())
                             .withNode(node, true, receiver > node ? Color.BLACK : self.color()));
         }
     }
 
     /// An active node becomes idle.
-    public record Deactivate(@In("ring") int node) implements SharedAction<Ring> {
+    public record Deactivate(@In("nodeIndexes") int node) implements SharedAction<Ring> {
         @Override
         public Outcome<Ring> step(Ring ring) {
-            if (!ring.at(node).active()) return skip("is not active");
-            return to(ring.withNode(node, false, ring.at(node).color()));
+            if (!ring.nodeAt(node).active()) return skip("is not active");
+            return to(ring.withNode(node, false, ring.nodeAt(node).color()));
         }
     }
 
     /// If node 0 detects termination, all nodes are idle.
-    public record TerminationIsReal(Ring ring, @In("ring") int node) implements Invariant {
+    public record TerminationIsReal(Ring ring, @In("nodeIndexes") int node) implements Invariant {
         @Override
         public boolean holds() {
-            return !ring.sawTermination() || !ring.at(node).active();
+            return !ring.sawTermination() || !ring.nodeAt(node).active();
         }
     }
 
     /// Dijkstra's invariant: all nodes that the token has passed are idle, or one of the
     /// remaining nodes is black, or the token is black.
-    public record BehindTheTokenAllAreDone(Ring ring, @In("ring") int node) implements Invariant {
+    public record BehindTheTokenAllAreDone(Ring ring, @In("nodeIndexes") int node)
+            implements Invariant {
         @Override
         public boolean holds() {
             return node <= ring.token
-                    || !ring.at(node).active()
+                    || !ring.nodeAt(node).active()
                     || ring.color == Color.BLACK
                     || ring.nodes.subList(0, ring.token + 1).stream()
                             .anyMatch(each -> each.color() == Color.BLACK);
@@ -182,30 +185,31 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
             var links = new ArrayList<Link>();
             for (int round = 1; round <= 3; round++) {
                 for (int token = bounds.nodes - 1; token > 0; token--) {
-                    links.add(link(round, token).by(PassToken.class));
+                    links.add(tokenPositionLink(round, token).by(PassToken.class));
                 }
-                links.add(link(round, 0).by(InitiateProbe.class));
+                links.add(tokenPositionLink(round, 0).by(InitiateProbe.class));
             }
             return links;
         }
 
-        private Link.Start link(int round, int token) {
-            boolean done = ring.nodes.stream().noneMatch(Node::active);
+        private Link.Start tokenPositionLink(int round, int token) {
+            boolean allIdle = ring.nodes.stream().noneMatch(Node::active);
             return link(
                     "round %d, the token at node %d".formatted(round, token),
-                    done && ring.token == token && round() == round);
+                    allIdle && ring.token == token && currentRound() == round);
         }
 
-        private int round() {
-            if (black(0) || IntStream.range(ring.token + 1, bounds.nodes).anyMatch(this::black)) {
+        private int currentRound() {
+            if (isBlack(0)
+                    || IntStream.range(ring.token + 1, bounds.nodes).anyMatch(this::isBlack)) {
                 return 1;
             }
-            boolean allWhite = IntStream.range(0, bounds.nodes).noneMatch(this::black);
+            boolean allWhite = IntStream.range(0, bounds.nodes).noneMatch(this::isBlack);
             return allWhite && ring.color == Color.WHITE ? 3 : 2;
         }
 
-        private boolean black(int node) {
-            return ring.at(node).color() == Color.BLACK;
+        private boolean isBlack(int node) {
+            return ring.nodeAt(node).color() == Color.BLACK;
         }
 
         @Override

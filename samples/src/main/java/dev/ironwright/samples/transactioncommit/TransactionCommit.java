@@ -33,7 +33,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
     /// The states of all resource managers.
     public record Transaction(List<Stage> stages) {
 
-        Stage of(int manager) {
+        Stage stageOf(int manager) {
             return stages.get(manager);
         }
 
@@ -53,31 +53,33 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
     /// A working resource manager prepares to commit.
     public record Prepare(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
-        public Outcome<Transaction> step(Transaction all) {
-            if (all.of(manager) != Stage.WORKING) return skip("is not working any more");
-            return to(new Transaction(replace(all.stages, manager, Stage.PREPARED)));
+        public Outcome<Transaction> step(Transaction transaction) {
+            if (transaction.stageOf(manager) != Stage.WORKING)
+                return skip("is not in state WORKING");
+            return to(new Transaction(replace(transaction.stages, manager, Stage.PREPARED)));
         }
     }
 
     /// A resource manager commits, since all have at least prepared.
     public record Commit(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
-        public Outcome<Transaction> step(Transaction all) {
-            if (all.of(manager) != Stage.PREPARED) return skip("is not prepared");
-            if (!all.canCommit()) return skip("a manager is not prepared");
-            return to(new Transaction(replace(all.stages, manager, Stage.COMMITTED)));
+        public Outcome<Transaction> step(Transaction transaction) {
+            if (transaction.stageOf(manager) != Stage.PREPARED) return skip("is not prepared");
+            if (!transaction.canCommit()) return skip("a manager is not prepared");
+            return to(new Transaction(replace(transaction.stages, manager, Stage.COMMITTED)));
         }
     }
 
     /// A resource manager aborts, provided that none has committed.
     public record Abort(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
-        public Outcome<Transaction> step(Transaction all) {
-            var stage = all.of(manager);
+        public Outcome<Transaction> step(Transaction transaction) {
+            var stage = transaction.stageOf(manager);
             if (stage != Stage.WORKING && stage != Stage.PREPARED)
                 return skip("has committed or aborted");
-            if (all.stages.contains(Stage.COMMITTED)) return skip("a manager has committed");
-            return to(new Transaction(replace(all.stages, manager, Stage.ABORTED)));
+            if (transaction.stages.contains(Stage.COMMITTED))
+                return skip("a manager has committed");
+            return to(new Transaction(replace(transaction.stages, manager, Stage.ABORTED)));
         }
     }
 
@@ -94,9 +96,10 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
             implements StepInvariant {
         @Override
         public boolean holds() {
-            return switch (step.before().of(manager)) {
+            return switch (step.before().stageOf(manager)) {
                 case WORKING, PREPARED -> true;
-                case COMMITTED, ABORTED -> step.after().of(manager) == step.before().of(manager);
+                case COMMITTED, ABORTED ->
+                        step.after().stageOf(manager) == step.before().stageOf(manager);
             };
         }
     }

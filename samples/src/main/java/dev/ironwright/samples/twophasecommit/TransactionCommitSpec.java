@@ -27,37 +27,40 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
 
     @Override
     public Setup setup(Bounds bounds) {
-        var working = Collections.nCopies(bounds.resourceManagers, Stage.WORKING);
-        return new Setup().shared(new Transaction(working));
+        var initialStages = Collections.nCopies(bounds.resourceManagers, Stage.WORKING);
+        return new Setup().shared(new Transaction(initialStages));
     }
 
     /// A working resource manager prepares to commit.
     public record Prepare(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
-        public Outcome<Transaction> step(Transaction all) {
-            if (all.stages.get(manager) != Stage.WORKING) return skip("is not working any more");
-            return to(new Transaction(replace(all.stages, manager, Stage.PREPARED)));
+        public Outcome<Transaction> step(Transaction transaction) {
+            if (transaction.stages.get(manager) != Stage.WORKING)
+                return skip("is not in state WORKING");
+            return to(new Transaction(replace(transaction.stages, manager, Stage.PREPARED)));
         }
     }
 
     /// A resource manager commits, when all have at least prepared.
     public record Commit(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
-        public Outcome<Transaction> step(Transaction all) {
-            if (all.stages.get(manager) != Stage.PREPARED) return skip("is not prepared");
-            if (all.stages.contains(Stage.WORKING)) return skip("somebody is still working");
-            if (all.stages.contains(Stage.ABORTED)) return skip("somebody has aborted");
-            return to(new Transaction(replace(all.stages, manager, Stage.COMMITTED)));
+        public Outcome<Transaction> step(Transaction transaction) {
+            if (transaction.stages.get(manager) != Stage.PREPARED) return skip("is not prepared");
+            if (transaction.stages.contains(Stage.WORKING))
+                return skip("a manager is not prepared");
+            if (transaction.stages.contains(Stage.ABORTED)) return skip("a manager has aborted");
+            return to(new Transaction(replace(transaction.stages, manager, Stage.COMMITTED)));
         }
     }
 
     /// A resource manager aborts, provided that none has committed.
     public record Abort(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
-        public Outcome<Transaction> step(Transaction all) {
-            if (all.stages.get(manager) == Stage.ABORTED) return skip("has aborted");
-            if (all.stages.contains(Stage.COMMITTED)) return skip("somebody has committed");
-            return to(new Transaction(replace(all.stages, manager, Stage.ABORTED)));
+        public Outcome<Transaction> step(Transaction transaction) {
+            if (transaction.stages.get(manager) == Stage.ABORTED) return skip("has aborted");
+            if (transaction.stages.contains(Stage.COMMITTED))
+                return skip("a manager has committed");
+            return to(new Transaction(replace(transaction.stages, manager, Stage.ABORTED)));
         }
     }
 

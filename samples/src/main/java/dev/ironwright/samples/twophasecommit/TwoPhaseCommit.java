@@ -13,6 +13,7 @@ import java.util.Set;
 /// transaction manager commits once all have prepared, and may abort at any earlier time. As in
 /// Lamport's TwoPhase specification, the decision is broadcast atomically and hosts do not
 /// crash.
+@CompatibleCode(current = "43cb6e6d076b60e6", earlier = "a60a6e3c889f0f91")
 public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
 
     /// The number of resource managers.
@@ -60,7 +61,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
 
     @Override
     public Setup setup(Bounds bounds) {
-        var all =
+        var setup =
                 new Setup()
                         .hosts(
                                 ResourceManager.class,
@@ -72,14 +73,14 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
                                 _ -> Outcome.to(new TransactionManager(Decision.NONE, Set.of())))
                         .over(Network.UNORDERED_DUPLICATING)
                         .symmetric(ResourceManager.class);
-        return bounds.fair ? all.roundRobin() : all;
+        return bounds.fair ? setup.roundRobin() : setup;
     }
 
     /// A resource manager prepares and notifies the transaction manager.
     public record Prepare() implements HostAction<ResourceManager> {
         @Override
         public Outcome<ResourceManager> step(ResourceManager self, Local at) {
-            if (self.stage != Stage.WORKING) return skip("is not working any more");
+            if (self.stage != Stage.WORKING) return skip("is not in state WORKING");
             return to(new ResourceManager(Stage.PREPARED))
                     .send(at.host(TransactionManager.class), new Prepared());
         }
@@ -89,7 +90,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
     public record ChooseToAbort() implements HostAction<ResourceManager> {
         @Override
         public Outcome<ResourceManager> step(ResourceManager self, Local at) {
-            if (self.stage != Stage.WORKING) return skip("is not working any more");
+            if (self.stage != Stage.WORKING) return skip("is not in state WORKING");
             return to(new ResourceManager(Stage.ABORTED));
         }
     }
@@ -115,7 +116,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         @Override
         public Outcome<TransactionManager> step(
                 TransactionManager self, Packet<Prepared> in, Local at) {
-            if (self.decision != Decision.NONE) return skip("has decided");
+            if (self.decision != Decision.NONE) return skip("has already decided");
             return to(self.with(TransactionManager::prepared, plus(self.prepared, in.source())));
         }
     }
@@ -124,11 +125,11 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
     public record DecideToCommit() implements HostAction<TransactionManager> {
         @Override
         public Outcome<TransactionManager> step(TransactionManager self, Local at) {
-            if (self.decision != Decision.NONE) return skip("has decided");
-            var all = at.hosts(ResourceManager.class);
-            if (self.prepared.size() < all.size()) return skip("has not heard from all");
+            if (self.decision != Decision.NONE) return skip("has already decided");
+            var managers = at.hosts(ResourceManager.class);
+            if (self.prepared.size() < managers.size()) return skip("lacks a Prepared message");
             return to(self.with(TransactionManager::decision, Decision.COMMIT))
-                    .broadcast(all, new Commit());
+                    .broadcast(managers, new Commit());
         }
     }
 
@@ -136,7 +137,7 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
     public record DecideToAbort() implements HostAction<TransactionManager> {
         @Override
         public Outcome<TransactionManager> step(TransactionManager self, Local at) {
-            if (self.decision != Decision.NONE) return skip("has decided");
+            if (self.decision != Decision.NONE) return skip("has already decided");
             return to(self.with(TransactionManager::decision, Decision.ABORT))
                     .broadcast(at.hosts(ResourceManager.class), new Abort());
         }

@@ -16,10 +16,10 @@ interface TwoPhaseCommitLemmas {
 
     /// Returns true if the manager has stopped working, and has not aborted on its own.
     private static boolean isPreparedOrFollowsDecision(
-            At<ResourceManager> manager, At<TransactionManager> decider) {
+            At<ResourceManager> manager, At<TransactionManager> coordinator) {
         var stage = manager.state().stage();
         return stage != Stage.WORKING
-                && (stage != Stage.ABORTED || decider.state().decision() == Decision.ABORT);
+                && (stage != Stage.ABORTED || coordinator.state().decision() == Decision.ABORT);
     }
 
     /// The transaction manager does not count itself as prepared.

@@ -17,11 +17,11 @@ public record Bounds(
         @Default("1") @Exploring("30") @Range(min = 0, max = 99) int crashes,
         @Default("false") @Exploring("true") boolean stateTransfer) {
 
-    boolean changesViews() {
+    boolean allowsViewChange() {
         return lastView > 0;
     }
 
-    boolean losesState() {
+    boolean allowsCrashes() {
         return crashes > 0;
     }
 

@@ -23,14 +23,14 @@ interface CrashRecovery {
     record ReceiveRecovery(Bounds bounds) implements Receive<Replica, Recovery> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Recovery> in, Local at) {
-            if (!self.isNormal()) return skip("its status is not normal");
-            var known =
+            if (!self.isNormal()) return skip("is not in normal status");
+            var primaryState =
                     bounds.isPrimary(self, at.self())
                             ? Optional.of(new Known(self.log(), self.commit()))
                             : Optional.<Known>empty();
             return to(self).send(
                             in.source(),
-                            new RecoveryResponse(self.view(), in.message().nonce(), known));
+                            new RecoveryResponse(self.view(), in.message().nonce(), primaryState));
         }
     }
 
@@ -39,27 +39,29 @@ interface CrashRecovery {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<RecoveryResponse> in, Local at) {
             if (!self.isRecovering()) return skip("is not recovering");
-            var states =
+            var recoveredStates =
                     in.messages()
                             .filter(it -> it.nonce() == self.nonce())
-                            .filter(it -> isLatest(it, in))
+                            .filter(it -> isLatestInQuorum(it, in))
                             .flatMap(it ->
                                     it.known().stream().map(known -> recoverFrom(self, it, known)))
                             .distinct()
                             .toList();
-            if (states.isEmpty()) return skip("needs f+1 responses, one from the primary");
-            return oneOf(states.stream().map(Outcome::to).toList());
+            if (recoveredStates.isEmpty()) return skip("needs f+1 responses, one from the primary");
+            return oneOf(recoveredStates.stream().map(Outcome::to).toList());
         }
 
-        /// Returns whether a quorum has responded with views no later than that of `latest`.
-        private boolean isLatest(RecoveryResponse latest, Inbox<RecoveryResponse> in) {
+        /// Returns whether a quorum has responded with views no later than that of `response`.
+        private boolean isLatestInQuorum(RecoveryResponse response, Inbox<RecoveryResponse> in) {
             var quorum =
-                    in.sources(it -> it.nonce() == latest.nonce() && it.view() <= latest.view());
+                    in.sources(
+                            it -> it.nonce() == response.nonce() && it.view() <= response.view());
             return quorum.size() > bounds.f();
         }
 
-        private static Replica recoverFrom(Replica self, RecoveryResponse from, Known known) {
-            return self.enterView(from.view(), known.log(), known.commit());
+        private static Replica recoverFrom(
+                Replica self, RecoveryResponse from, Known primaryState) {
+            return self.enterView(from.view(), primaryState.log(), primaryState.commit());
         }
     }
 }

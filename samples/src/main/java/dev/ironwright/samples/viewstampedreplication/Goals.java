@@ -15,7 +15,7 @@ interface Goals {
     }
 
     /// A new view inherits an operation that is not yet known to be committed.
-    @When("changesViews")
+    @When("allowsViewChange")
     record PreparedIsCarriedOver(Packet<StartView> start) implements Reachable {
         @Override
         public boolean holds() {
@@ -24,7 +24,7 @@ interface Goals {
     }
 
     /// A replica that had crashed is back, with a log that is not empty.
-    @When("losesState")
+    @When("allowsCrashes")
     record RecoversToNormal(At<Replica> replica) implements Reachable {
         @Override
         public boolean holds() {
@@ -35,7 +35,7 @@ interface Goals {
     }
 
     /// Two replicas are primaries, each of a view of its own.
-    @When("changesViews")
+    @When("allowsViewChange")
     record TwoViewsAtOnce(At<Replica> one, At<Replica> other, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {

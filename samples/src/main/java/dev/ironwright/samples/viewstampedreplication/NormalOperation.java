@@ -28,9 +28,10 @@ interface NormalOperation {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Request> in, Local at) {
             var operation = in.message().operation();
-            if (!bounds.isPrimary(self, at.self())) return skip("is not the primary of a view");
-            if (self.hasSeen(operation)) return skip("has seen this request, or a later one");
-            var next = self.appending(operation);
+            if (!bounds.isPrimary(self, at.self())) return skip("is not an active primary");
+            if (self.isInClientTable(operation))
+                return skip("has seen this request, or a later one");
+            var next = self.appendToLog(operation);
             return to(next).broadcast(
                             at.peers(),
                             new Prepare(self.view(), operation, next.opNumber(), self.commit()));
@@ -42,14 +43,14 @@ interface NormalOperation {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Prepare> in, Local at) {
             var prepare = in.message();
-            if (!self.isNormal()) return skip("its status is not normal");
+            if (!self.isNormal()) return skip("is not in normal status");
             if (prepare.view() != self.view()) return skip("is in another view");
             if (prepare.requiredOpNumber() > self.opNumber())
                 return skip("lacks earlier operations");
             if (prepare.opNumber() <= self.opNumber()) {
                 return to(self).send(in.source(), new PrepareOk(self.view(), self.opNumber()));
             }
-            return to(self.appending(prepare.operation()).committing(prepare.commit()))
+            return to(self.appendToLog(prepare.operation()).commitUpTo(prepare.commit()))
                     .send(in.source(), new PrepareOk(self.view(), prepare.opNumber()));
         }
     }
@@ -59,13 +60,13 @@ interface NormalOperation {
     record CommitNext(Bounds bounds) implements ReadInbox<Replica, PrepareOk> {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<PrepareOk> in, Local at) {
-            if (!bounds.isPrimary(self, at.self())) return skip("is not the primary of a view");
+            if (!bounds.isPrimary(self, at.self())) return skip("is not an active primary");
             if (self.commit() == self.opNumber()) return skip("has executed its whole log");
             int next = self.commit() + 1;
             var backups = in.sources(ok -> ok.view() == self.view() && ok.opNumber() >= next);
             if (backups.size() < bounds.f()) return skip("too few backups have the operation");
             var operation = self.operation(next);
-            return to(self.committing(next))
+            return to(self.commitUpTo(next))
                     .broadcast(at.peers(), new Commit(self.view(), next))
                     .send(operation.client(), new Reply(self.view(), operation, next));
         }
@@ -76,12 +77,12 @@ interface NormalOperation {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Commit> in, Local at) {
             var commit = in.message();
-            if (!self.isNormal()) return skip("its status is not normal");
+            if (!self.isNormal()) return skip("is not in normal status");
             if (commit.view() != self.view()) return skip("is in another view");
             if (commit.commit() <= self.commit()) return skip("has executed this operation");
             if (commit.requiredOpNumber() > self.opNumber())
-                return skip("lacks some of these operations");
-            return to(self.committing(commit.commit()));
+                return skip("lacks committed operations");
+            return to(self.commitUpTo(commit.commit()));
         }
     }
 }

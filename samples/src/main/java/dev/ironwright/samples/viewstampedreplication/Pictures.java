@@ -23,7 +23,7 @@ interface Pictures {
                                 : box(name));
             }
             return column(
-                    row(role(), text("view " + state.view())),
+                    row(roleShape(), text("view " + state.view())),
                     state.log().isEmpty() ? text("log empty") : row(log),
                     text(state.commit() + " committed"),
                     state.isNormal()
@@ -31,7 +31,7 @@ interface Pictures {
                             : text("last normal in view " + state.lastNormal()));
         }
 
-        private Shape role() {
+        private Shape roleShape() {
             return switch (replica.state().status()) {
                 case NORMAL ->
                         bounds.isPrimary(replica.state(), replica.id())

@@ -19,7 +19,7 @@ public record Replica(
         Status status, int view, int lastNormal, List<Operation> log, int commit, int nonce)
         implements Copyable<Replica> {
 
-    static final Replica FIRST = new Replica(Status.NORMAL, 0, 0, List.of(), 0, 0);
+    static final Replica INITIAL = new Replica(Status.NORMAL, 0, 0, List.of(), 0, 0);
 
     int opNumber() {
         return log.size();
@@ -44,18 +44,18 @@ public record Replica(
     }
 
     /// Whether its client table has this request of the client, or a later one.
-    boolean hasSeen(Operation operation) {
+    boolean isInClientTable(Operation operation) {
         return log.stream()
-                .filter(known -> known.client().equals(operation.client()))
-                .anyMatch(known -> known.request() >= operation.request());
+                .filter(entry -> entry.client().equals(operation.client()))
+                .anyMatch(entry -> entry.request() >= operation.request());
     }
 
-    Replica appending(Operation operation) {
+    Replica appendToLog(Operation operation) {
         return with(Replica::log, append(log, operation));
     }
 
     /// Executes the operations up to this op-number, unless it has.
-    Replica committing(int opNumber) {
+    Replica commitUpTo(int opNumber) {
         return with(Replica::commit, Math.max(commit, opNumber));
     }
 
@@ -64,9 +64,9 @@ public record Replica(
     }
 
     /// Enters a view with its primary's log. The commit number never decreases.
-    Replica enterView(int next, List<Operation> newLog, int committed) {
-        int later = Math.max(commit, committed);
-        return new Replica(Status.NORMAL, next, next, newLog, later, nonce);
+    Replica enterView(int next, List<Operation> newLog, int primaryCommit) {
+        int newCommit = Math.max(commit, primaryCommit);
+        return new Replica(Status.NORMAL, next, next, newLog, newCommit, nonce);
     }
 
     Replica crashed() {
@@ -74,7 +74,7 @@ public record Replica(
     }
 
     /// Whether both logs go up to this op-number and have the same operations until there.
-    boolean agreesWith(Replica other, int opNumber) {
+    boolean logAgreesUpTo(Replica other, int opNumber) {
         return opNumber <= Math.min(log.size(), other.log.size())
                 && log.subList(0, opNumber).equals(other.log.subList(0, opNumber));
     }

@@ -13,8 +13,8 @@ interface Safety {
     record CommittedPrefixAgrees(At<Replica> one, At<Replica> other) implements Invariant {
         @Override
         public boolean holds() {
-            int both = Math.min(one.state().commit(), other.state().commit());
-            return one.state().agreesWith(other.state(), both);
+            int minCommit = Math.min(one.state().commit(), other.state().commit());
+            return one.state().logAgreesUpTo(other.state(), minCommit);
         }
     }
 
@@ -58,7 +58,7 @@ interface Safety {
             return first.isRecovering()
                     || second.isRecovering()
                     || first.lastNormal() != second.lastNormal()
-                    || first.agreesWith(second, Math.min(first.opNumber(), second.opNumber()));
+                    || first.logAgreesUpTo(second, Math.min(first.opNumber(), second.opNumber()));
         }
     }
 
@@ -66,12 +66,12 @@ interface Safety {
     record KeepsTheLogOfItsView(At<Replica> replica, Packet<StartView> start) implements Invariant {
         @Override
         public boolean holds() {
-            var first = start.message().log();
+            var startViewLog = start.message().log();
             var state = replica.state();
             return state.isRecovering()
                     || state.lastNormal() != start.message().view()
-                    || first.size() <= state.opNumber()
-                            && state.log().subList(0, first.size()).equals(first);
+                    || startViewLog.size() <= state.opNumber()
+                            && state.log().subList(0, startViewLog.size()).equals(startViewLog);
         }
     }
 
@@ -108,15 +108,16 @@ interface Safety {
     record ReplyIsJustified(Packet<Reply> reply, Bounds bounds)
             implements Witnessed<Packet<PrepareOk>> {
         @Override
-        public Optional<Packet<PrepareOk>> witness(Iterable<Packet<PrepareOk>> oks) {
-            return StreamSupport.stream(oks.spliterator(), false)
+        public Optional<Packet<PrepareOk>> witness(Iterable<Packet<PrepareOk>> prepareOks) {
+            return StreamSupport.stream(prepareOks.spliterator(), false)
                     .filter(ok -> ok.message().view() <= reply.message().view())
-                    .filter(ok -> backups(ok.message().view(), oks) >= bounds.f())
+                    .filter(ok ->
+                            countPreparedBackups(ok.message().view(), prepareOks) >= bounds.f())
                     .findFirst();
         }
 
-        private long backups(int view, Iterable<Packet<PrepareOk>> oks) {
-            return StreamSupport.stream(oks.spliterator(), false)
+        private long countPreparedBackups(int view, Iterable<Packet<PrepareOk>> prepareOks) {
+            return StreamSupport.stream(prepareOks.spliterator(), false)
                     .filter(ok -> ok.message().view() == view)
                     .filter(ok -> ok.message().opNumber() >= reply.message().result())
                     .map(Packet::source)

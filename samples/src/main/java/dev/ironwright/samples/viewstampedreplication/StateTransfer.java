@@ -16,8 +16,8 @@ interface StateTransfer {
         @Override
         public Outcome<Replica> step(Replica self, Packet<FromPrimary> in, Local at) {
             var message = in.message();
-            if (!bounds.stateTransfer()) return skip("there is no state transfer");
-            if (!self.isNormal()) return skip("its status is not normal");
+            if (!bounds.stateTransfer()) return skip("state transfer is disabled");
+            if (!self.isNormal()) return skip("is not in normal status");
             if (message.view() < self.view()) return skip("is in a later view");
             if (message.view() > self.view()) {
                 return to(self).send(in.source(), new GetState(message.view(), self.commit()));
@@ -33,13 +33,13 @@ interface StateTransfer {
         @Override
         public Outcome<Replica> step(Replica self, Packet<GetState> in, Local at) {
             var request = in.message();
-            if (!self.isNormal()) return skip("its status is not normal");
+            if (!self.isNormal()) return skip("is not in normal status");
             if (request.view() != self.view()) return skip("is in another view");
             if (request.after() >= self.opNumber()) return skip("has no later operations");
-            var rest = List.copyOf(self.log().subList(request.after(), self.opNumber()));
+            var logSuffix = List.copyOf(self.log().subList(request.after(), self.opNumber()));
             return to(self).send(
                             in.source(),
-                            new NewState(self.view(), request.after(), rest, self.commit()));
+                            new NewState(self.view(), request.after(), logSuffix, self.commit()));
         }
     }
 
@@ -49,11 +49,11 @@ interface StateTransfer {
         @Override
         public Outcome<Replica> step(Replica self, Packet<NewState> in, Local at) {
             var state = in.message();
-            if (!self.isNormal()) return skip("its status is not normal");
+            if (!self.isNormal()) return skip("is not in normal status");
             if (state.view() < self.view()) return skip("is in a later view");
-            int kept = state.view() == self.view() ? self.opNumber() : self.commit();
-            if (state.after() != kept) return skip("does not extend its log");
-            var log = concat(self.log().subList(0, kept), state.rest());
+            int keptLogLength = state.view() == self.view() ? self.opNumber() : self.commit();
+            if (state.after() != keptLogLength) return skip("the entries do not follow its log");
+            var log = concat(self.log().subList(0, keptLogLength), state.rest());
             return to(self.enterView(state.view(), log, state.commit()));
         }
     }

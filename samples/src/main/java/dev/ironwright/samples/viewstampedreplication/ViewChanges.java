@@ -20,7 +20,7 @@ interface ViewChanges {
         public Outcome<Replica> step(Replica self, Local at) {
             if (self.isRecovering()) return skip("is recovering");
             if (bounds.isPrimary(self, at.self())) return skip("is the primary itself");
-            if (self.view() == bounds.lastView()) return skip("this is the last view");
+            if (self.view() == bounds.lastView()) return skip("is in the last view");
             int next = self.view() + 1;
             return to(self.startViewChange(next)).broadcast(at.peers(), new StartViewChange(next));
         }
@@ -59,8 +59,9 @@ interface ViewChanges {
             if (self.status() != Status.VIEW_CHANGE) return skip("is not changing views");
             if (!bounds.primary(self.view()).equals(at.self()))
                 return skip("is not the new primary");
-            var sent = in.stream().filter(it -> it.message().view() == self.view()).toList();
-            var quorums = quorums(sent, bounds.f() + 1);
+            var doViewChanges =
+                    in.stream().filter(it -> it.message().view() == self.view()).toList();
+            var quorums = quorums(doViewChanges, bounds.f() + 1);
             if (quorums.isEmpty()) return skip("too few DoViewChange messages");
             return oneOf(
                     quorums.stream()
@@ -71,41 +72,42 @@ interface ViewChanges {
         }
 
         private static Replica startView(Replica self, List<DoViewChange> quorum) {
-            var best =
+            var withLatestLog =
                     quorum.stream()
                             .max(
                                     Comparator.comparingInt(DoViewChange::lastNormal)
                                             .thenComparingInt(it -> it.log().size()))
                             .orElseThrow();
             int commit = quorum.stream().mapToInt(DoViewChange::commit).max().orElseThrow();
-            return self.enterView(self.view(), best.log(), commit);
+            return self.enterView(self.view(), withLatestLog.log(), commit);
         }
 
         private static Outcome.Move<Replica> announceView(Replica self, Replica next, Local at) {
             var start = new StartView(next.view(), next.log(), next.commit());
             var move = Outcome.to(next).broadcast(at.peers(), start);
-            for (int done = self.commit() + 1; done <= next.executed(); done++) {
-                var operation = next.operation(done);
-                move = move.send(operation.client(), new Reply(next.view(), operation, done));
+            for (int opNumber = self.commit() + 1; opNumber <= next.executed(); opNumber++) {
+                var operation = next.operation(opNumber);
+                move = move.send(operation.client(), new Reply(next.view(), operation, opNumber));
             }
             return move;
         }
 
         /// Returns all selections of `size` messages from distinct replicas.
-        private static List<List<DoViewChange>> quorums(List<Packet<DoViewChange>> sent, int size) {
+        private static List<List<DoViewChange>> quorums(
+                List<Packet<DoViewChange>> doViewChanges, int size) {
             if (size == 0) return List.of(List.of());
-            var all = new ArrayList<List<DoViewChange>>();
-            for (int i = 0; i < sent.size(); i++) {
-                var first = sent.get(i);
-                var later =
+            var selections = new ArrayList<List<DoViewChange>>();
+            for (int i = 0; i < doViewChanges.size(); i++) {
+                var first = doViewChanges.get(i);
+                var remainingPackets =
                         filter(
-                                sent.subList(i + 1, sent.size()),
+                                doViewChanges.subList(i + 1, doViewChanges.size()),
                                 it -> !it.source().equals(first.source()));
-                for (var rest : quorums(later, size - 1)) {
-                    all.add(append(rest, first.message()));
+                for (var rest : quorums(remainingPackets, size - 1)) {
+                    selections.add(append(rest, first.message()));
                 }
             }
-            return all;
+            return selections;
         }
     }
 

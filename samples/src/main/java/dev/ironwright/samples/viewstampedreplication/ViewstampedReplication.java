@@ -8,7 +8,7 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.Request;
 /// Based on Liskov and Cowling's "Viewstamped Replication Revisited" (2012). A crashed replica
 /// restores its state from the others. Hosts count quorums directly in their inboxes, so the
 /// counts are not part of their state.
-@CompatibleCode(current = "eec54b663fd55a3c", earlier = "90d1f80f36b0784c")
+@CompatibleCode(current = "d3ae2f1fa00bcaeb", earlier = "90d1f80f36b0784c")
 public final class ViewstampedReplication
         implements Protocol<Bounds>,
                 NormalOperation,
@@ -23,7 +23,7 @@ public final class ViewstampedReplication
     public Setup setup(Bounds bounds) {
         var setup =
                 new Setup()
-                        .hosts(Replica.class, bounds.replicas(), _ -> Outcome.to(Replica.FIRST))
+                        .hosts(Replica.class, bounds.replicas(), _ -> Outcome.to(Replica.INITIAL))
                         .hosts(
                                 Client.class,
                                 bounds.clients(),

@@ -25,13 +25,13 @@ class DelegationMapTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void rangeMapMatchesPerKeyMapAfterRandomDelegations(long seed) {
         var random = new SplittableRandom(Seeds.of(seed));
-        var map = DelegationMap.allTo(host(0));
+        var map = DelegationMap.allOwnedBy(host(0));
         var perKeyMap = new HashMap<Integer, HostId>();
         KEYS.forEach(key -> perKeyMap.put(key, host(0)));
         for (int round = 0; round < 60; round++) {
             var range = new KeyRange(randomEndpoint(random), randomEndpoint(random));
             var owner = host(random.nextInt(3));
-            map = map.delegating(range, owner);
+            map = map.withOwner(range, owner);
             KEYS.stream().filter(range::contains).forEach(key -> perKeyMap.put(key, owner));
             assertSameOwners(
                     perKeyMap, map, new KeyRange(randomEndpoint(random), randomEndpoint(random)));
@@ -46,7 +46,7 @@ class DelegationMapTest {
         }
         var owned = KEYS.stream().filter(range::contains).map(perKeyMap::get).distinct().toList();
         assertEquals(
-                owned.equals(List.of(host(0))), map.delegatesAll(range, host(0)), map::toString);
+                owned.equals(List.of(host(0))), map.isRangeOwnedBy(range, host(0)), map::toString);
     }
 
     /// Returns a random range endpoint: zero, infinity or one of the keys.

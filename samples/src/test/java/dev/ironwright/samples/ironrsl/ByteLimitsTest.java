@@ -55,18 +55,18 @@ class ByteLimitsTest {
             proposer = proposer.processRequest(request(client), PARAMETERS);
         }
         assertFalse(proposer.electionState().hasRoomFor(request(3), PARAMETERS));
-        var batch = proposer.nextBatch(PARAMETERS).limitedTo(LIMIT);
+        var batch = proposer.nextBatch(PARAMETERS).limitToBytes(LIMIT);
         assertEquals(
                 List.of(request(2)),
-                proposer.nominatingNewValue(batch, 0, PARAMETERS).requestQueue());
-        assertEquals(BATCH, batch.limitedTo(1));
+                proposer.nominateNewValue(batch, 0, PARAMETERS).requestQueue());
+        assertEquals(BATCH, batch.limitToBytes(1));
     }
 
     @Test
     void fullLogAdmitsOnlyGapsUntilItIsTruncated() {
         var acceptor = Acceptor.initial(3);
         for (int opn = 1; opn <= 3; opn++) {
-            acceptor = acceptor.voting(new Message2a(BALLOT, opn, BATCH), 100);
+            acceptor = acceptor.castVote(new Message2a(BALLOT, opn, BATCH), 100);
         }
         assertFalse(acceptor.hasRoomFor(BATCH, 4, PARAMETERS));
         assertTrue(acceptor.hasRoomFor(BATCH, 0, PARAMETERS));
@@ -80,7 +80,7 @@ class ByteLimitsTest {
             var acceptor = Acceptor.initial(3);
             int opn = firstSlot;
             while (opn < 100 && acceptor.hasRoomFor(small, opn, PARAMETERS)) {
-                acceptor = acceptor.voting(new Message2a(BALLOT, opn++, small), 100);
+                acceptor = acceptor.castVote(new Message2a(BALLOT, opn++, small), 100);
             }
             long size = (opn - firstSlot) * small.bytes();
             assertTrue(
@@ -97,7 +97,7 @@ class ByteLimitsTest {
         }
         assertEquals(
                 Set.of(3L, 4L, 5L, 6L),
-                learner.limitedBefore(6, LIMIT).unexecutedLearnerState().keySet());
-        assertEquals(learner, learner.limitedBefore(0, LIMIT));
+                learner.limitBytesBefore(6, LIMIT).unexecutedLearnerState().keySet());
+        assertEquals(learner, learner.limitBytesBefore(0, LIMIT));
     }
 }

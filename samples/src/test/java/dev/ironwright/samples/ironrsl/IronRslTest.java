@@ -112,7 +112,7 @@ class IronRslTest {
         var ballots =
                 Stream.iterate(new Ballot(0, 0), ballot -> ballot.successor(3)).limit(9).toList();
         for (int i = 0; i < ballots.size(); i++) {
-            assertEquals(i, ballots.get(i).canonical(3));
+            assertEquals(i, ballots.get(i).toViewNumber(3));
             for (int j = 0; j < ballots.size(); j++) {
                 assertEquals(i < j, ballots.get(i).isBefore(ballots.get(j)));
             }
@@ -124,9 +124,9 @@ class IronRslTest {
         var client = new HostId("client", 0);
         var oldReply = new Reply(client, 1, "1");
         var newReply = new Reply(client, 2, "2");
-        var cache = ReplyCache.EMPTY.with(List.of(oldReply));
+        var cache = ReplyCache.EMPTY.withReplies(List.of(oldReply));
         assertEquals(
-                Set.of(ReplyCache.EMPTY, cache, ReplyCache.EMPTY.with(List.of(newReply))),
+                Set.of(ReplyCache.EMPTY, cache, ReplyCache.EMPTY.withReplies(List.of(newReply))),
                 Set.copyOf(cache.possibleUpdates(List.of(newReply))));
     }
 

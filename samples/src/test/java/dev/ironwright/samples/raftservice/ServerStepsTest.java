@@ -45,7 +45,7 @@ class ServerStepsTest {
 
     private final class Node implements Local {
         private final HostId id;
-        private Server state = Server.startingWith(Set.of(LEADER, FOLLOWER));
+        private Server state = Server.initial(Set.of(LEADER, FOLLOWER));
 
         Node(HostId id) {
             this.id = id;
@@ -124,7 +124,7 @@ class ServerStepsTest {
     }
 
     private void elect(HostId... voters) {
-        follower.state = Server.startingWith(Set.of(voters));
+        follower.state = Server.initial(Set.of(voters));
         leader.take(Leading.becomeLeader(follower.state.updateTerm(1), leader, parameters));
         replicate();
     }
@@ -217,7 +217,7 @@ class ServerStepsTest {
         leader.receive(acknowledgement);
         follower.receive(List.of(new InstallSnapshot(1, leader.state.snapshot(), 0)));
         assertEquals(2, follower.state.commitIndex());
-        assertEquals(leader.state.log().after(2), follower.state.log().after(2));
+        assertEquals(leader.state.log().entriesAfter(2), follower.state.log().entriesAfter(2));
     }
 
     @Test

@@ -21,20 +21,21 @@ class StoreTest {
 
     @Test
     void retryFromAnEvictedSessionIsRejectedButANewRequestIsExecuted() {
-        var store = Store.EMPTY.applying(put(0, 1, "of an earlier release"));
+        var store = Store.EMPTY.applyEntry(put(0, 1, "of an earlier release"));
         for (int i = 1; i <= 4 * Store.SESSIONS; i++) {
-            store = store.applying(put(i, FIRST + i, "v" + i));
+            store = store.applyEntry(put(i, FIRST + i, "v" + i));
             assertEquals("v" + i, store.values().get("k"));
             assertTrue(store.sessions().size() <= 3 * Store.SESSIONS);
         }
-        assertEquals(store.values(), store.applying(put(0, 1, "again")).values());
-        assertEquals(store.values(), store.applying(put(1, FIRST + 1, "again")).values());
+        assertEquals(store.values(), store.applyEntry(put(0, 1, "again")).values());
+        assertEquals(store.values(), store.applyEntry(put(1, FIRST + 1, "again")).values());
         assertTrue(
-                store.answer(new HostId("client", 1), FIRST + 1)
+                store.cachedReply(new HostId("client", 1), FIRST + 1)
                         .orElseThrow()
                         .result()
                         .startsWith("!expired"));
-        assertEquals(Map.of("k", "new"), store.applying(put(1, FIRST + 1_000_000, "new")).values());
+        assertEquals(
+                Map.of("k", "new"), store.applyEntry(put(1, FIRST + 1_000_000, "new")).values());
     }
 
     @Test
