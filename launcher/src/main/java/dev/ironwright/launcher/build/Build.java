@@ -45,6 +45,8 @@ public final class Build {
     private static final Pattern MAVEN_ADVICE_PATTERN =
             Pattern.compile(".*(Help 1|[Rr]e-run|For more).*");
     private static final int MAX_ERRORS_SHOWN = 12;
+    private static final List<String> TOP_LEVEL_MODULES =
+            List.of("explorer", "invariants", "launcher", "protocols", "samples", "workbench-ui");
 
     private final Path checkoutRoot;
     private final Path targetFolder;
@@ -135,8 +137,16 @@ public final class Build {
     private List<Path> moduleFolders() throws IOException {
         try (var folders =
                 Files.find(checkoutRoot, 2, (path, _) -> Files.exists(path.resolve("pom.xml")))) {
-            return folders.toList();
+            return folders.filter(this::isProductFolder).toList();
         }
+    }
+
+    /// Returns false for a project that the user has created in the checkout.
+    private boolean isProductFolder(Path folder) {
+        return folder.equals(checkoutRoot)
+                || TOP_LEVEL_MODULES.stream()
+                        .map(checkoutRoot::resolve)
+                        .anyMatch(folder::startsWith);
     }
 
     private int build() throws IOException, InterruptedException {

@@ -66,6 +66,15 @@ class BuildTest {
     }
 
     @Test
+    void usersProjectInTheCheckoutTriggersNoBuild() throws Exception {
+        assertEquals(0, build());
+        write("failover/pom.xml", "");
+        date("failover/pom.xml", Duration.ofSeconds(0));
+        assertEquals(0, build());
+        assertEquals(1, runs());
+    }
+
+    @Test
     void killedBuildDoesNotBlockTheNextBuild() throws Exception {
         write("launcher/target/build.lock", "");
         write("launcher/target/building/pid", "1");
