@@ -12,6 +12,7 @@ import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel.CheckTask;
 import dev.ironwright.workbench.claims.InferenceViewModel;
 import dev.ironwright.workbench.claims.ProofViewModel;
+import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.source.SourceViewModel;
 
@@ -152,32 +153,35 @@ public final class ClaimActions {
     }
 
     /// Adds the selected lemmas to the protocol's class, and saves the model.
-    public void insertLemmas() {
+    public void insertLemmas(NoticesViewModel notices) {
         var inference = claimsPage.inference();
         if (inference.stateProperty().get()
                 instanceof InferenceViewModel.State.Finished(var subject, _)) {
             insert(
                     it -> it.sourceWithLemmas(inference.selectedLemmas()),
                     subject,
-                    inference::showError);
+                    inference::showError,
+                    notices);
         }
     }
 
     /// Adds the selected lemmas of a proof to the protocol's class, and saves the model.
-    public void insertProofLemmas() {
+    public void insertProofLemmas(NoticesViewModel notices) {
         var proof = claimsPage.proof();
         if (proof.stateProperty().get() instanceof ProofViewModel.State.Finished(var subject, _)) {
             insert(
                     it -> it.sourceWithProofOnlyLemmas(proof.selectedLemmas()),
                     subject,
-                    proof::showError);
+                    proof::showError,
+                    notices);
         }
     }
 
     private void insert(
             Function<LemmaInserter, SourceFile> insertion,
             ConfiguredModel subject,
-            Consumer<String> showError) {
+            Consumer<String> showError,
+            NoticesViewModel notices) {
         var insertionPoint = LemmaInserter.of(subject.loadedModel()).orElseThrow();
         var originalSource = insertionPoint.protocolSpan().file();
         var openFile =
@@ -206,6 +210,9 @@ public final class ClaimActions {
                         insertionPoint.protocolSpan().lastLine());
         openFile.get().textProperty().set(insertion.apply(new LemmaInserter(insertionSpan)).text());
         source.saveAndCompile();
+        notices.showInformation(
+                "Inserted the lemmas into %s. Check or prove the edited model again."
+                        .formatted(originalSource.simpleName()));
     }
 
     private void checkClaims(List<String> claimNames) {

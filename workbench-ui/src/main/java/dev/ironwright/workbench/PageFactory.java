@@ -93,14 +93,14 @@ record PageFactory(
                 new InferenceView(
                         viewModel.claims().inference(),
                         claimActions::inferLemmas,
-                        claimActions::insertLemmas,
+                        () -> claimActions.insertLemmas(viewModel.notices()),
                         claimActions.isSourceEditable(),
                         viewModel::openTrace);
         var proofView =
                 new ProofView(
                         viewModel.claims().proof(),
                         claimActions::proveClaims,
-                        claimActions::insertProofLemmas,
+                        () -> claimActions.insertProofLemmas(viewModel.notices()),
                         claimActions.isSourceEditable(),
                         viewModel::openTrace,
                         span -> {

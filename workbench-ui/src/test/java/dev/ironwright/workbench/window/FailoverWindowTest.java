@@ -58,7 +58,11 @@ class FailoverWindowTest {
             window.clickTab("Proof");
             window.click("#infer-and-prove");
             awaitVerdict(window, ClaimVerdict.PROVED);
-            Fx.run(window.model().claimActions()::insertProofLemmas);
+            var notices = window.model().notices();
+            Fx.run(() -> {
+                window.model().claimActions().insertProofLemmas(notices);
+                assertTrue(notices.notices().getFirst().text().startsWith("Inserted the lemmas"));
+            });
             window.await(window.model().claims().evidenceProperty(), ClaimEvidence.NONE::equals);
             window.clickEnabled("#prove-claims");
             awaitVerdict(window, ClaimVerdict.PROVED);

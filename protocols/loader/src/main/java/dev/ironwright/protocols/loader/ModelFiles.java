@@ -319,8 +319,9 @@ final class ModelFiles {
                     file,
                     "it is unrelated to the model and does not compile"
                             + e.diagnostics().stream()
+                                    .flatMap(diagnostic -> diagnostic.render().lines())
                                     .findFirst()
-                                    .map(diagnostic -> ":\n" + diagnostic.render())
+                                    .map(line -> ":\n" + line)
                                     .orElse(""));
         }
     }
