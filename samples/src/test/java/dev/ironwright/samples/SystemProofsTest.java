@@ -26,7 +26,7 @@ class SystemProofsTest {
             raft,        ElectionSafety LogMatching OneVotePerTerm LeaderAppendOnly LogWithinTerm
             pbft,        Agreement
             kv-core,     NoKeyIsLost OneOwner OneCarrier OwnerHasTheValue RefinesOneMap
-            iron-rsl,    Agreement DecidedOperationWasChosen StatesAreOneMachines
+            iron-rsl,    Agreement DecidedOperationWasChosen AppStatesMatchStateMachine
             """;
 
     private static void assertProved(String sample, String claims, int seed) {

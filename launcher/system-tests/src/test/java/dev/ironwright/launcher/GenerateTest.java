@@ -162,7 +162,7 @@ class GenerateTest {
 
                 public Step grant() {
                     if (packed >= 0) return Step.skipped("does not hold the lock");
-                    if (-packed >= bounds.lastEpoch()) return Step.skipped("this is the last epoch");
+                    if (-packed >= bounds.lastEpoch()) return Step.skipped("has reached the epoch limit");
                     packed = -packed;
                     out.send(at.next(), new Transfer(packed + 1));
                     return Step.taken();

@@ -84,6 +84,7 @@ class ReleasedCodeDigestTest {
         "leader-lease, f42ece218266475f",
         "leader-vote, 64a2f01a822684f4",
         "lock, a26c261cb5e581cf",
+        "lock-ring, 2dff4f58be22fff4",
         "lock-server, cf6a5dcef3d2ccf2",
         "multi-paxos, 6dc37a632f4581c0",
         "paxos, 94060041ff48cba8",

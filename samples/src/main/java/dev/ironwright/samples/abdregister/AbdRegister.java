@@ -18,7 +18,7 @@ import java.util.Set;
 /// timestamp at a majority. A reader writes its result back to a majority before returning;
 /// otherwise a later read could return an older value. Each client performs one operation, and
 /// values are identified by their timestamps.
-@CompatibleCode(current = "79f7a3c13a23bd93", earlier = "e3afffc0ae1b6816")
+@CompatibleCode(current = "c42e9121653322e2", earlier = "e3afffc0ae1b6816")
 public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
 
     private static final String UNWRITTEN = "unwritten";
@@ -52,7 +52,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     /// A version of the register, ordered by number and then by writer.
     public record Timestamp(int number, int writer) implements Comparable<Timestamp> {
 
-        static final Timestamp START = new Timestamp(0, 0);
+        static final Timestamp INITIAL = new Timestamp(0, 0);
 
         @Override
         public int compareTo(Timestamp other) {
@@ -187,7 +187,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     @Override
     public Setup setup(Bounds bounds) {
         int clients = bounds.writers() + bounds.readers();
-        var replica = new Replica(Timestamp.START, Set.of(), Set.of());
+        var replica = new Replica(Timestamp.INITIAL, Set.of(), Set.of());
         return new Setup()
                 .hosts(Replica.class, bounds.replicas(), _ -> Outcome.to(replica))
                 .hosts(Client.class, clients, at -> Outcome.to(idleClient(at.index(), bounds)))
@@ -197,8 +197,8 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
 
     private static RealTime initialGhost(int clients, Bounds bounds) {
         return new RealTime(
-                Timestamp.START,
-                Collections.nCopies(clients, Timestamp.START),
+                Timestamp.INITIAL,
+                Collections.nCopies(clients, Timestamp.INITIAL),
                 new Seen(bounds.writers(), History.of(bounds.recordsHistory() ? clients : 0)));
     }
 
@@ -209,7 +209,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     private static Client idleClient(int client, Bounds bounds) {
         var readerKind = bounds.writeBack() ? Kind.READER : Kind.HASTY_READER;
         var kind = client < bounds.writers() ? Kind.WRITER : readerKind;
-        return new Client(kind, Phase.IDLE, Timestamp.START);
+        return new Client(kind, Phase.IDLE, Timestamp.INITIAL);
     }
 
     /// A client starts its operation by querying all replicas.
@@ -238,8 +238,9 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         @Override
         public Outcome<Client> step(Client self, Inbox<Answer> in, Local at) {
             if (self.phase != Phase.QUERY) return skip("is not in the query phase");
-            if (!in.sources(_ -> true).containsAll(quorum))
+            if (!in.sources(_ -> true).containsAll(quorum)) {
                 return skip("a quorum member has not replied");
+            }
             var newest = maxStampInQuorum(in);
             if (self.kind == Kind.HASTY_READER) {
                 return to(new Client(self.kind, Phase.DONE, newest))
@@ -255,7 +256,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
             return in.stream()
                     .filter(answer -> quorum.contains(answer.source()))
                     .map(answer -> answer.message().stamp())
-                    .reduce(Timestamp.START, Timestamp::max);
+                    .reduce(Timestamp.INITIAL, Timestamp::max);
         }
     }
 
@@ -264,8 +265,9 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Put> in, Local at) {
             var clientKind = in.message().by();
-            if (purpose == Purpose.WRITE && clientKind != Kind.WRITER)
-                return skip("not from a writer");
+            if (purpose == Purpose.WRITE && clientKind != Kind.WRITER) {
+                return skip("the Put message is not from a writer");
+            }
             if (self.stored.contains(in.source())) return skip("already stored this value");
             var maxStamp = self.stamp.max(in.message().stamp());
             return to(new Replica(maxStamp, self.queried, plus(self.stored, in.source())))
@@ -289,8 +291,8 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record Atomic(Packet<Returned> returned, RealTime time) implements Invariant {
         @Override
         public boolean holds() {
-            var newestAtStart = time.lower().get(returned.source().index());
-            return returned.message().stamp().compareTo(newestAtStart) >= 0;
+            var maxStampAtInvocation = time.lower().get(returned.source().index());
+            return returned.message().stamp().compareTo(maxStampAtInvocation) >= 0;
         }
     }
 

@@ -105,8 +105,9 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
     public record Submit(@In("writeIds") int write) implements SharedAction<Chain> {
         @Override
         public Outcome<Chain> step(Chain chain) {
-            if (chain.serverAt(0).log().contains(write))
+            if (chain.serverAt(0).log().contains(write)) {
                 return skip("the write is already submitted");
+            }
             return to(chain.appendAndForward(0, write));
         }
     }

@@ -121,8 +121,9 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
             var ack = in.message();
             if (view.excludes(at.self())) return skip("has failed");
             if (ack.epoch != view.epoch) return skip("the message's epoch is stale");
-            if (!self.coordinates() || !ack.stamp.equals(self.stamp))
+            if (!self.coordinates() || !ack.stamp.equals(self.stamp)) {
                 return skip("the ack is stale");
+            }
             return to(self.with(Node::acks, plus(self.acks, in.source())));
         }
     }
@@ -145,7 +146,9 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         @Override
         public Outcome<Node> step(Node self, Packet<Val> in, Local at) {
             if (view.excludes(at.self())) return skip("has failed");
-            if (!in.message().stamp.equals(self.stamp)) return skip("has a different timestamp");
+            if (!in.message().stamp.equals(self.stamp)) {
+                return skip("its timestamp differs from the VAL message's");
+            }
             return to(self.with(Node::mode, Mode.VALID));
         }
     }
@@ -155,9 +158,12 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         @Override
         public Outcome<Node> step(Node self, Membership view, Local at) {
             if (view.excludes(at.self())) return skip("has failed");
-            boolean isInterrupted = self.coordinates() && self.writeEpoch < view.epoch;
-            boolean isOrphaned = self.mode == Mode.INVALID && view.excludes(self.coordinator);
-            if (!isInterrupted && !isOrphaned) return skip("has no write to replay");
+            boolean isWriteFromOldEpoch = self.coordinates() && self.writeEpoch < view.epoch;
+            boolean hasCoordinatorFailed =
+                    self.mode == Mode.INVALID && view.excludes(self.coordinator);
+            if (!isWriteFromOldEpoch && !hasCoordinatorFailed) {
+                return skip("has no write to replay");
+            }
             return invalidate(Mode.REPLAY, self.stamp, view, at);
         }
     }
@@ -167,8 +173,9 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
         @Override
         public Outcome<Node> step(Node self, Membership view, Local at) {
             if (view.excludes(at.self())) return skip("has failed");
-            if (view.epoch == bounds.failures || view.alive.size() == 2)
+            if (view.epoch == bounds.failures || view.alive.size() == 2) {
                 return skip("no more failures are allowed");
+            }
             return to(self).write(new Membership(minus(view.alive, at.self()), view.epoch + 1));
         }
     }

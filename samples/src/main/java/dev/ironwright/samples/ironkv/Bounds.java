@@ -85,15 +85,15 @@ public record Bounds(
         }
     }
 
-    boolean hasCallers() {
+    boolean hasRoutingClients() {
         return callers > 0;
     }
 
     boolean hasOutage() {
-        return hasCallers() && outage;
+        return hasRoutingClients() && outage;
     }
 
-    boolean canMoveDuringOutage() {
+    boolean canShardDuringOutage() {
         return hasOutage() && canMoveRange() && gets + sets > 0;
     }
 
@@ -127,7 +127,7 @@ public record Bounds(
         return hosts > 1 && hasRequests() && redirects > 0;
     }
 
-    boolean canMoveDuringRequests() {
+    boolean canShardDuringRequests() {
         return canMoveRange() && hasRequests();
     }
 
@@ -174,8 +174,8 @@ public record Bounds(
     /// Returns the possible recipients of a range, including an invalid one if `careless` is
     /// set.
     public List<HostId> recipients() {
-        var nonHost = new HostId("administrator", 0);
-        return careless ? append(servers(), nonHost) : servers();
+        var invalidRecipient = new HostId("administrator", 0);
+        return careless ? append(servers(), invalidRecipient) : servers();
     }
 
     /// The highest number that a client can give to a request.

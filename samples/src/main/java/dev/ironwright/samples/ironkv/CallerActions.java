@@ -58,8 +58,9 @@ interface CallerActions {
     record Route(boolean completes) implements Receive<Caller, Frame> {
         @Override
         public Outcome<Caller> step(Caller self, Packet<Frame> in, Local at) {
-            if (!self.canReach(in.source()) || in.message() instanceof Ack)
+            if (!self.canReach(in.source()) || in.message() instanceof Ack) {
                 return skip("the packet is an ack, or its sender is unreachable");
+            }
             var out = new ArrayList<Packet<Frame>>();
             var next = self.router().receive(in.source(), in.message(), out);
             if (completes != (self.router().pending().isPresent() && next.pending().isEmpty())) {
@@ -77,8 +78,9 @@ interface CallerActions {
     record LoseHost(@In("servers") HostId host, Bounds bounds) implements HostAction<Caller> {
         @Override
         public Outcome<Caller> step(Caller self, Local at) {
-            if (!bounds.outage() || self.unreachable().isPresent())
-                return skip("has reached its limit on outages");
+            if (!bounds.outage() || self.unreachable().isPresent()) {
+                return skip("no more host outages are allowed");
+            }
             var router = self.router();
             if (router.target().equals(Optional.of(host))
                     && router.pending().orElseThrow().writes()) {

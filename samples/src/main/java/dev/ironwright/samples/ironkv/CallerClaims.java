@@ -36,7 +36,7 @@ interface CallerClaims {
     }
 
     /// A caller completes a request without any reply from the first host, which is unreachable.
-    @When("canMoveDuringOutage")
+    @When("canShardDuringOutage")
     record ServedWithoutFirstHost(At<Caller> caller, Bounds bounds) implements Reachable {
         @Override
         public boolean holds() {
@@ -50,7 +50,7 @@ interface CallerClaims {
     }
 
     /// The callers' history is linearizable. A repeated write would return its own value.
-    @When("hasCallers")
+    @When("hasRoutingClients")
     record ConditionalWritesAreLinearizable(Deliveries deliveries) implements Linearizable {
         @Override
         public History history() {

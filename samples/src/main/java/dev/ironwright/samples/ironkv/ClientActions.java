@@ -46,10 +46,12 @@ interface ClientActions {
     record ReceiveAnswer(Bounds bounds) implements Receive<Client, Frame> {
         @Override
         public Outcome<Client> step(Client self, Packet<Frame> in, Local at) {
-            if (!(in.message() instanceof SingleMessage message))
+            if (!(in.message() instanceof SingleMessage message)) {
                 return skip("clients ignore acks");
-            if (!self.sd().isNext(in.source(), message))
+            }
+            if (!self.sd().hasNextSeqno(in.source(), message)) {
                 return skip("the message is out of sequence");
+            }
             if (self.waiting().isEmpty()) return skip("is not waiting for a reply");
             var ack = new Ack(message.seqno());
             return switch (message.m()) {
@@ -76,8 +78,9 @@ interface ClientActions {
             implements HostAction<Administrator> {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {
-            if (self.shards() == bounds.shards())
+            if (self.shards() == bounds.shards()) {
                 return skip("has reached its limit on range moves");
+            }
             return self.with(Administrator::shards, self.shards() + 1)
                     .sendReliably(new Shard(range, recipient), host);
         }
@@ -87,8 +90,9 @@ interface ClientActions {
     record Forge(KeyRange range, HostId host, Bounds bounds) implements HostAction<Administrator> {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {
-            if (self.forgeries() == bounds.forgeries())
-                return skip("has reached its limit on forgeries");
+            if (self.forgeries() == bounds.forgeries()) {
+                return skip("has reached its limit on forged messages");
+            }
             return self.with(Administrator::forgeries, self.forgeries() + 1)
                     .sendReliably(new Delegate(range, Hashtable.EMPTY), host);
         }

@@ -39,11 +39,11 @@ public record Deliveries(
     @Override
     public Deliveries after(HostStep step) {
         if (step.host().role().equals("caller"))
-            return with(Deliveries::history, recordCallerStep(step));
+            return with(Deliveries::history, recordRoutingClientStep(step));
         return step.host().role().equals("client") ? recordClientStep(step) : recordDelivery(step);
     }
 
-    private History recordCallerStep(HostStep step) {
+    private History recordRoutingClientStep(HostStep step) {
         int caller = step.host().index();
         if (step.action() instanceof CallerActions.Call call) {
             var proposal = Optional.of(step.host().toString()).filter(_ -> call.writes());

@@ -62,7 +62,7 @@ interface Goals {
     }
 
     /// A host sends a client to another host, which does not own the key yet.
-    @When("canMoveDuringRequests")
+    @When("canShardDuringRequests")
     record RedirectRunsAhead(Packet<SingleMessage> packet, At<Host> host) implements Reachable {
         @Override
         public boolean holds() {

@@ -18,7 +18,7 @@ import java.util.function.IntPredicate;
 public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String> strings) {
 
     /// Keys that are not numbers are hashed to this many slots.
-    private static final int SLOTS = 16_384;
+    private static final int HASH_SLOT_COUNT = 16_384;
 
     private static final int MAX_DELEGATED_CHARS = 1 << 24;
 
@@ -37,7 +37,7 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
 
     /// Returns the number by which a key is assigned to a range.
     static int slot(String key) {
-        return parseCanonicalInt(key).orElse(Math.floorMod(key.hashCode(), SLOTS));
+        return parseCanonicalInt(key).orElse(Math.floorMod(key.hashCode(), HASH_SLOT_COUNT));
     }
 
     private static Optional<Integer> parseCanonicalInt(String text) {

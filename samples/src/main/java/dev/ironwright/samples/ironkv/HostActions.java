@@ -20,13 +20,15 @@ interface HostActions {
     record ReceivePacket(Bounds bounds) implements Receive<Host, Frame> {
         @Override
         public Outcome<Host> step(Host self, Packet<Frame> in, Local at) {
-            if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not scheduled");
-            var host = self.with(Host::turn, bounds.scheduler().nextTurn(self.turn()));
+            if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) {
+                return skip("another action is scheduled");
+            }
+            var host = self.with(Host::turn, bounds.scheduler().advanceSchedule(self.turn()));
             if (self.receivedPacket().isPresent()) {
                 return host.equals(self) ? skip("has an unprocessed message") : to(host);
             }
             return switch (in.message()) {
-                case Ack ack when !bounds.acks() -> skip("the bounds disable acks");
+                case Ack ack when !bounds.acks() -> skip("acks are disabled");
                 case Ack ack -> to(host.with(Host::sd, self.sd().receiveAck(in.source(), ack)));
                 case SingleMessage message ->
                         receive(host, new Packet<>(in.source(), in.destination(), message));
@@ -50,7 +52,7 @@ interface HostActions {
             var sd = host.sd();
             var message = in.message();
             var ack = new Ack(message.seqno());
-            if (sd.isNext(in.source(), message)) {
+            if (sd.hasNextSeqno(in.source(), message)) {
                 var next = host.with(Host::sd, sd.recordReceipt(in.source()));
                 return to(next.with(Host::receivedPacket, Optional.of(in))).send(in.source(), ack);
             }
@@ -66,10 +68,13 @@ interface HostActions {
     record TimeoutReceive(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (bounds.scheduler() == Scheduler.FREE)
+            if (bounds.scheduler() == Scheduler.FREE) {
                 return skip("the round-robin scheduler is off");
-            if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) return skip("not scheduled");
-            return to(self.with(Host::turn, bounds.scheduler().nextTurn(self.turn())));
+            }
+            if (!bounds.scheduler().allows(self.turn(), Turn.RECEIVE)) {
+                return skip("another action is scheduled");
+            }
+            return to(self.with(Host::turn, bounds.scheduler().advanceSchedule(self.turn())));
         }
     }
 
@@ -78,17 +83,19 @@ interface HostActions {
     record ProcessReceivedPacket(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (!bounds.scheduler().allows(self.turn(), Turn.PROCESS)) return skip("not scheduled");
-            var host = self.with(Host::turn, bounds.scheduler().nextTurn(self.turn()));
+            if (!bounds.scheduler().allows(self.turn(), Turn.PROCESS)) {
+                return skip("another action is scheduled");
+            }
+            var host = self.with(Host::turn, bounds.scheduler().advanceSchedule(self.turn()));
             var bufferedPacket = self.receivedPacket();
             if (bufferedPacket.isEmpty()) {
                 return host.equals(self) ? skip("has no buffered message") : to(host);
             }
-            var processing = new Processing(host, bufferedPacket.get(), at, bounds);
-            if (!processing.shouldProcess()) {
+            var packetHandler = new Processing(host, bufferedPacket.get(), at, bounds);
+            if (!packetHandler.shouldProcess()) {
                 return host.equals(self) ? skip("is at its delegation limit") : to(host);
             }
-            return oneOf(processing.transitions());
+            return oneOf(packetHandler.transitions());
         }
     }
 
@@ -97,9 +104,11 @@ interface HostActions {
     record NoReceive(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
-            if (!bounds.scheduler().allows(self.turn(), Turn.RESEND)) return skip("not scheduled");
+            if (!bounds.scheduler().allows(self.turn(), Turn.RESEND)) {
+                return skip("another action is scheduled");
+            }
             int count = (self.turn().resendCount() + 1) % bounds.resendEvery();
-            var next = bounds.scheduler().nextTurn(self.turn());
+            var next = bounds.scheduler().advanceSchedule(self.turn());
             var host = to(self.with(Host::turn, new Turn(next.nextActionIndex(), count)));
             if (count != 0) return host;
             return host.sendAll(

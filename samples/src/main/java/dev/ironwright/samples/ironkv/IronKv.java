@@ -15,7 +15,7 @@ import dev.ironwright.protocols.Setup;
 /// retransmitted, because the network may lose, duplicate, delay and reorder packets.
 @KeyValueService(transactions = true)
 @CompatibleCode(
-        current = "31f7b973ca949889",
+        current = "40cecb67814a95d1",
         earlier = {"c385d1dfd6adf2c5", "8522bdc9b2fdfe47", "e99de6e519d5f7ed"})
 public final class IronKv
         implements Protocol<Bounds>,

@@ -7,7 +7,7 @@ import dev.ironwright.samples.ironkv.KvMessage.TransactionReply;
 /// They are resent only on request, because a transfer can outlast the retransmission period.
 final class LargeReplies {
 
-    private static final int MIN_CHARS = 1 << 14;
+    private static final int MIN_LARGE_REPLY_CHARS = 1 << 14;
     private static final int MAX_TOTAL_CHARS = 1 << 25;
 
     private LargeReplies() {}
@@ -27,7 +27,8 @@ final class LargeReplies {
     }
 
     private static int largeReplyChars(KvMessage message) {
-        return message instanceof TransactionReply(var text) && text.length() >= MIN_CHARS
+        return message instanceof TransactionReply(var text)
+                        && text.length() >= MIN_LARGE_REPLY_CHARS
                 ? text.length()
                 : 0;
     }

@@ -47,10 +47,10 @@ record Placement(Hosts<Host> hosts, List<Packet<SingleMessage>> inFlight) {
 
     /// Whether a host owns the key, or has buffered a `Delegate` message for it.
     static boolean claims(At<Host> host, int key) {
-        return host.state().owns(host.id(), key) || isAboutToOwn(host, key);
+        return host.state().owns(host.id(), key) || hasBufferedDelegateFor(host, key);
     }
 
-    private static boolean isAboutToOwn(At<Host> host, int key) {
+    private static boolean hasBufferedDelegateFor(At<Host> host, int key) {
         return host.state()
                 .receivedPacket()
                 .filter(packet -> packet.source().role().equals(host.id().role()))
@@ -69,7 +69,7 @@ record Placement(Hosts<Host> hosts, List<Packet<SingleMessage>> inFlight) {
         return hostsClaiming(key).stream()
                 .findFirst()
                 .map(host ->
-                        isAboutToOwn(host, key)
+                        hasBufferedDelegateFor(host, key)
                                 ? tableOf(host.state().receivedPacket().orElseThrow())
                                 : host.state().h())
                 .orElse(Hashtable.EMPTY);

@@ -55,15 +55,16 @@ public record Router(
 
     /// Starts a request. The previous one must have completed.
     Router start(int key, boolean writes, KvMessage message, List<Packet<Frame>> out) {
-        var withRequest =
+        var routerWithRequest =
                 with(Router::pending, Optional.of(new Request(key, writes, message, round)));
         for (var host : hosts) {
-            var route = routes.get(host);
-            if (hosts.size() == 1 || route != null && route.owner(key).equals(host)) {
-                return withRequest.submit(host, out);
+            var delegationMap = routes.get(host);
+            if (hosts.size() == 1
+                    || delegationMap != null && delegationMap.owner(key).equals(host)) {
+                return routerWithRequest.submit(host, out);
             }
         }
-        return withRequest.sendLocate(hosts, out);
+        return routerWithRequest.sendLocate(hosts, out);
     }
 
     /// Sends a host a message that has no reply, and starts a read that it processes afterwards.
@@ -99,11 +100,11 @@ public record Router(
             case Located located -> handleLocated(source, located, out);
             case Locate _ -> this;
             case SingleMessage message -> {
-                boolean isNext = sd.isNext(source, message);
-                if (isNext || sd.isDuplicate(source, message)) {
+                boolean isInSequence = sd.hasNextSeqno(source, message);
+                if (isInSequence || sd.isDuplicate(source, message)) {
                     out.add(new Packet<>(self, source, new Ack(message.seqno())));
                 }
-                yield isNext
+                yield isInSequence
                         ? with(Router::sd, sd.recordReceipt(source))
                                 .handleReply(source, message.m(), out)
                         : this;
@@ -119,8 +120,8 @@ public record Router(
                 target.isPresent()
                         ? suspect(target.get()).addAbandonedReads(target.get(), 1)
                         : this;
-        var newRoutes = PersistentMaps.copyOf(next.routes()).plus(owner, located.map());
-        return next.with(Router::routes, newRoutes)
+        var newDelegationMaps = PersistentMaps.copyOf(next.routes()).plus(owner, located.map());
+        return next.with(Router::routes, newDelegationMaps)
                 .with(Router::round, round + 1)
                 .submit(owner, out);
     }
@@ -128,15 +129,15 @@ public record Router(
     private Router handleReply(HostId source, KvMessage reply, List<Packet<Frame>> out) {
         if (abandonedReads.getOrDefault(source, 0) > 0) return addAbandonedReads(source, -1);
         if (!target.equals(Optional.of(source))) return this;
-        var withoutTarget = with(Router::target, Optional.empty());
+        var routerWithoutTarget = with(Router::target, Optional.empty());
         if (!(reply instanceof Redirect || reply instanceof Busy)) {
-            return withoutTarget.with(Router::pending, Optional.empty());
+            return routerWithoutTarget.with(Router::pending, Optional.empty());
         }
         // A redirect may name a former owner that is down, so it is not followed.
-        var withoutRoute = withoutTarget.suspect(source);
+        var routerWithoutSourceMap = routerWithoutTarget.suspect(source);
         if (round - pending.orElseThrow().firstRound() >= MAX_IMMEDIATE_ATTEMPTS)
-            return withoutRoute;
-        return withoutRoute.sendLocate(hosts, out);
+            return routerWithoutSourceMap;
+        return routerWithoutSourceMap.sendLocate(hosts, out);
     }
 
     private Router addAbandonedReads(HostId host, int delta) {

@@ -11,7 +11,7 @@ public enum Scheduler {
     ROUND_ROBIN;
 
     /// The number of actions in a round.
-    static final int ACTIONS = 3;
+    static final int ACTION_COUNT = 3;
 
     /// A host's position in the round-robin schedule.
     ///
@@ -31,9 +31,9 @@ public enum Scheduler {
     }
 
     /// The turn after an action that does not count rounds.
-    Turn nextTurn(Turn turn) {
+    Turn advanceSchedule(Turn turn) {
         return this == FREE
                 ? turn
-                : new Turn((turn.nextActionIndex() + 1) % ACTIONS, turn.resendCount());
+                : new Turn((turn.nextActionIndex() + 1) % ACTION_COUNT, turn.resendCount());
     }
 }

@@ -50,7 +50,7 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
     }
 
     /// Whether this is the next message from that source.
-    boolean isNext(HostId source, SingleMessage message) {
+    boolean hasNextSeqno(HostId source, SingleMessage message) {
         return message.seqno() == tombstone(source) + 1;
     }
 

@@ -34,7 +34,7 @@ public final class Visitor implements Conversation<Frame> {
     private Router router;
 
     /// The pending request, if it is a plain SET or DEL.
-    private Optional<KeyValueRequest> plainWrite = Optional.empty();
+    private Optional<KeyValueRequest> pendingSetOrDelete = Optional.empty();
 
     /// The range move in progress.
     private Optional<Shard> shard = Optional.empty();
@@ -51,9 +51,9 @@ public final class Visitor implements Conversation<Frame> {
     public List<Packet<Frame>> ask(String request) {
         shard = Optional.empty();
         previousOwner = Optional.empty();
-        plainWrite = KeyValueRequest.parse(request).filter(KeyValueRequest::writes);
-        if (plainWrite.isPresent()) {
-            var it = plainWrite.get();
+        pendingSetOrDelete = KeyValueRequest.parse(request).filter(KeyValueRequest::writes);
+        if (pendingSetOrDelete.isPresent()) {
+            var it = pendingSetOrDelete.get();
             return startRequest(
                     Hashtable.slot(it.key()), true, new BytesRequest(it.key(), true, it.value()));
         }
@@ -138,15 +138,16 @@ public final class Visitor implements Conversation<Frame> {
         }
         var answer =
                 shard.isPresent()
-                        ? continueMove(source, request.get().key(), packets)
+                        ? continueRangeMove(source, request.get().key(), packets)
                         : Optional.of(
                                 formatReply(request.get().message(), ((SingleMessage) frame).m()));
-        plainWrite = Optional.empty();
+        pendingSetOrDelete = Optional.empty();
         return new Heard<>(packets, answer);
     }
 
     /// Returns the final response, if there is one yet. Adds follow-up messages to `packets`.
-    private Optional<String> continueMove(HostId source, int key, List<Packet<Frame>> packets) {
+    private Optional<String> continueRangeMove(
+            HostId source, int key, List<Packet<Frame>> packets) {
         var recipient = shard.get().recipient();
         if (source.equals(recipient)) return Optional.of(recipient + " has " + shard.get().range());
         if (previousOwner.equals(Optional.of(source))) {
@@ -168,7 +169,7 @@ public final class Visitor implements Conversation<Frame> {
             return reply.value().map(String::valueOf).orElse("nothing");
         }
         var before = ((BytesReply) message).before();
-        if (plainWrite.isPresent()) return plainWrite.get().reply(before);
+        if (pendingSetOrDelete.isPresent()) return pendingSetOrDelete.get().reply(before);
         return (request instanceof BytesRequest write ? write.value() : before).orElse("nothing");
     }
 }

@@ -193,9 +193,9 @@ public enum Application {
         }
 
         private Once cacheReply(State next, Reply reply) {
-            boolean isGenerationFull =
+            boolean isNewestCacheFull =
                     latest.size() == clients && !latest.containsKey(reply.client());
-            return isGenerationFull
+            return isNewestCacheFull
                     ? new Once(next, clients, Map.of(reply.client(), reply), latest)
                     : new Once(
                             next,

@@ -18,7 +18,7 @@ public interface ClientActions {
             var contactReplicas =
                     filter(
                             at.hosts(Replica.class),
-                            replica -> bounds.isContact(replica.index(), seqno));
+                            replica -> bounds.isRequestRecipient(replica.index(), seqno));
             return to(self.asking()).broadcast(contactReplicas, new MessageRequest(seqno, request));
         }
     }

@@ -36,7 +36,7 @@ public record Executor(
     }
 
     /// True when a vote for this slot is still of use.
-    boolean wantsVotesFor(long opn) {
+    boolean isUndecided(long opn) {
         return opsComplete < opn || opsComplete == opn && nextOpToExecute.isEmpty();
     }
 

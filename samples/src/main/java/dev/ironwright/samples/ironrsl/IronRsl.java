@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 @KeyValueService(when = "application=key_value", transactions = true)
 @Replicated(Replacement.class)
 @CompatibleCode(
-        current = "43b9630b0688b121",
+        current = "455a84d2951cd377",
         earlier = {"e7d63a37603bcf96", "d0a7c612e958c472", "9b0c7d777f7940d6", "6959f680a9ab3da5"})
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
@@ -91,7 +91,7 @@ public final class IronRsl
         private static final int MAX_SLOTS = 100_000;
 
         /// True when a request of this number is sent to the replica with this index.
-        boolean isContact(int replica, long seqno) {
+        boolean isRequestRecipient(int replica, long seqno) {
             return contacts.contains(replica) && (seqno == 1 || laterContacts.contains(replica));
         }
 

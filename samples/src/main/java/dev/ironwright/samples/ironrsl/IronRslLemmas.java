@@ -36,7 +36,7 @@ import java.util.stream.Stream;
         value = {
             IronRslLemmas.Agreement.class,
             DecidedOperationWasChosen.class,
-            OneMachineLemmas.StatesAreOneMachines.class
+            StateMachineLemmas.AppStatesMatchStateMachine.class
         },
         anyClock = true)
 @Proof(of = MessageHandlers.ProcessHeartbeat.class, uses = ReplicaConstantsAllConsistent.class)
@@ -44,7 +44,10 @@ import java.util.stream.Stream;
 @Proof(of = ReplicaConstantsAllConsistent.class)
 @Proof(
         of = Messages2aFromSameBallotAndOperationMatch.class,
-        uses = {IronRslLemmas.BallotIsOwn.class, IronRslLemmas.ProposalIsRecorded.class})
+        uses = {
+            IronRslLemmas.ProposerOwnsItsBallot.class,
+            IronRslLemmas.ProposerIsPastProposedSlot.class
+        })
 @Proof(
         of = Message2bImplicationsForAcceptorState.class,
         uses = {
@@ -54,7 +57,7 @@ import java.util.stream.Stream;
 @Proof(
         of = Message1bWithOpnImplies2aSent.class,
         uses = {IronRslLemmas.StoredVotesWereProposed.class})
-@Proof(of = DecidedOperationWasChosen.class, uses = IronRslLemmas.HeardVotesWereSent.class)
+@Proof(of = DecidedOperationWasChosen.class, uses = IronRslLemmas.Received2bsWereSent.class)
 interface IronRslLemmas {
 
     private static boolean wereProposed(Map<Long, Vote> votes, Packets<Message2a> proposals) {
@@ -66,7 +69,7 @@ interface IronRslLemmas {
     }
 
     /// Returns true if the promise reports this vote or a later one, unless it need not.
-    private static boolean accountsForVote(Message1b promise, Message2b vote) {
+    private static boolean reportsVoteIfRequired(Message1b promise, Message2b vote) {
         return promise.bal().isAtMost(vote.bal())
                 || vote.opn() < promise.logTruncationPoint()
                 || promise.votes().containsKey(vote.opn())
@@ -124,7 +127,7 @@ interface IronRslLemmas {
 
     /// A proposer uses only its own ballots.
     @Proof
-    record BallotIsOwn(At<Replica> replica) implements Invariant {
+    record ProposerOwnsItsBallot(At<Replica> replica) implements Invariant {
         @Override
         public boolean holds() {
             var ballot = replica.state().proposer().maxBallotISent1a();
@@ -133,8 +136,8 @@ interface IronRslLemmas {
     }
 
     /// The owner of a ballot knows the slots for which it has proposed.
-    @Proof(uses = BallotIsOwn.class)
-    record ProposalIsRecorded(Packet<Message2a> sent, Hosts<Replica> replicas)
+    @Proof(uses = ProposerOwnsItsBallot.class)
+    record ProposerIsPastProposedSlot(Packet<Message2a> sent, Hosts<Replica> replicas)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -174,18 +177,18 @@ interface IronRslLemmas {
 
     /// A promise omits no vote after its truncation point.
     @Proof(uses = {PromiseIsKept.class, Message2bImplicationsForAcceptorState.class})
-    record PromiseHidesNoVote(Packet<Message1b> promise, Packet<Message2b> vote)
+    record PromiseReportsLatestVotes(Packet<Message1b> promise, Packet<Message2b> vote)
             implements Invariant {
         @Override
         public boolean holds() {
             return !promise.source().equals(vote.source())
-                    || accountsForVote(promise.message(), vote.message());
+                    || reportsVoteIfRequired(promise.message(), vote.message());
         }
     }
 
     /// The same holds for the promises that a proposer stores.
-    @Proof(uses = {PromiseIsKept.class, PromiseHidesNoVote.class})
-    record HeardPromisesHideNoVote(
+    @Proof(uses = {PromiseIsKept.class, PromiseReportsLatestVotes.class})
+    record Received1bsReportLatestVotes(
             At<Replica> replica, Hosts<Replica> replicas, Packets<Message2b> votes)
             implements Invariant {
         @Override
@@ -199,14 +202,14 @@ interface IronRslLemmas {
                                     && votes.stream()
                                             .filter(vote -> vote.source().equals(it.getKey()))
                                             .allMatch(vote ->
-                                                    accountsForVote(
+                                                    reportsVoteIfRequired(
                                                             it.getValue(), vote.message())));
         }
     }
 
     /// The votes in stored promises are for proposals.
     @Proof(uses = Message1bWithOpnImplies2aSent.class)
-    record HeardPromisesWereProposed(At<Replica> replica, Packets<Message2a> proposals)
+    record Received1bVotesWereProposed(At<Replica> replica, Packets<Message2a> proposals)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -218,8 +221,8 @@ interface IronRslLemmas {
     // 3. A quorum of promises meets every quorum of voters, so the proposal is safe.
 
     /// If no vote is reported for the next slot, no earlier ballot can choose anything there.
-    @Proof(followsFrom = HeardPromisesHideNoVote.class)
-    record UnreportedSlotIsFree(
+    @Proof(followsFrom = Received1bsReportLatestVotes.class)
+    record NothingChosenIfNo1bVote(
             At<Replica> replica, Hosts<Replica> replicas, Packets<Message2b> votes, Bounds bounds)
             implements Invariant {
         @Override
@@ -239,11 +242,11 @@ interface IronRslLemmas {
     /// A reported vote agrees with all votes in its ballot.
     @Proof(
             followsFrom = {
-                HeardPromisesWereProposed.class,
+                Received1bVotesWereProposed.class,
                 Messages2aFromSameBallotAndOperationMatch.class,
                 Message2bHasCorresponding2aMessage.class
             })
-    record ReportedVoteIsUnopposed(At<Replica> replica, Packet<Message2b> other)
+    record ReportedVoteAgreesWith2bs(At<Replica> replica, Packet<Message2b> other)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -259,7 +262,7 @@ interface IronRslLemmas {
     }
 
     /// No ballot from that of the newest reported vote on can choose another batch.
-    @Proof(followsFrom = {HeardPromisesHideNoVote.class, ReportedVoteIsUnopposed.class})
+    @Proof(followsFrom = {Received1bsReportLatestVotes.class, ReportedVoteAgreesWith2bs.class})
     record NewestVoteIsSafe(
             At<Replica> replica, Hosts<Replica> replicas, Packets<Message2b> votes, Bounds bounds)
             implements Invariant {
@@ -296,9 +299,9 @@ interface IronRslLemmas {
     /// No ballot before a proposal can choose another batch.
     @Proof(
             uses = {
-                UnreportedSlotIsFree.class,
+                NothingChosenIfNo1bVote.class,
                 NewestVoteIsSafe.class,
-                HeardPromisesWereProposed.class
+                Received1bVotesWereProposed.class
             })
     record ProposalIsSafe(
             Packet<Message2a> sent,
@@ -328,10 +331,10 @@ interface IronRslLemmas {
     @Proof(
             followsFrom = {
                 ProposalIsSafe.class,
-                ProposalIsRecorded.class,
+                ProposerIsPastProposedSlot.class,
                 Message2bHasCorresponding2aMessage.class
             })
-    record ChosenSurvives(
+    record LaterProposalsMatchChosen(
             Packet<Message2b> vote,
             Packet<Message2a> later,
             Packets<Message2b> votes,
@@ -349,7 +352,7 @@ interface IronRslLemmas {
     /// At most one batch is chosen for a slot: two quorums of votes for it have the same batch.
     @Proof(
             followsFrom = {
-                ChosenSurvives.class,
+                LaterProposalsMatchChosen.class,
                 Messages2aFromSameBallotAndOperationMatch.class,
                 Message2bHasCorresponding2aMessage.class
             })
@@ -371,7 +374,7 @@ interface IronRslLemmas {
                 Messages2aFromSameBallotAndOperationMatch.class,
                 Message2bHasCorresponding2aMessage.class
             })
-    record HeardVotesWereSent(At<Replica> replica, Packets<Message2b> votes) implements Invariant {
+    record Received2bsWereSent(At<Replica> replica, Packets<Message2b> votes) implements Invariant {
         @Override
         public boolean holds() {
             var learner = replica.state().learner();

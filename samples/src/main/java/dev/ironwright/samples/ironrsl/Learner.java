@@ -71,7 +71,7 @@ public record Learner(Ballot maxBallotSeen, Map<Long, LearnerTuple> unexecutedLe
 
     /// Limits the size of the batches before `opn` by dropping the oldest, which a state transfer
     /// then replaces. 0 means no limit.
-    Learner limitBytesBefore(long opn, long maxBytes) {
+    Learner evictSlotsOverByteLimit(long opn, long maxBytes) {
         if (maxBytes == 0) return this;
         return oldestSlotToKeep(opn, maxBytes).map(this::forgetOperationsBefore).orElse(this);
     }

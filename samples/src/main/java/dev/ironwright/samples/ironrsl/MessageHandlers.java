@@ -44,8 +44,9 @@ public interface MessageHandlers {
             if (message.request().length() > parameters.maxRequestSize()) {
                 return skip("the request is too large");
             }
-            if (!self.election().hasRoomFor(request, parameters))
+            if (!self.election().hasRoomFor(request, parameters)) {
                 return skip("the request queue is full");
+            }
             var before = self.proposer();
             var next = before.processRequest(request, parameters);
             boolean wasQueued = next.requestQueue().size() > before.requestQueue().size();
@@ -67,7 +68,9 @@ public interface MessageHandlers {
             var acceptor = self.acceptor();
             var bal = in.message().bal();
             if (!c.isReplica(in.source())) return skip("the sender is not a replica");
-            if (!acceptor.maxBal().isBefore(bal)) return skip("the ballot is not newer");
+            if (!acceptor.maxBal().isBefore(bal)) {
+                return skip("has promised this ballot or a newer one");
+            }
             long point = acceptor.logTruncationPoint();
             return to(self.with(Replica::acceptor, acceptor.withPromise(bal)))
                     .send(in.source(), new Message1b(bal, point, acceptor.votes()));
@@ -87,8 +90,9 @@ public interface MessageHandlers {
             var proposer = self.proposer();
             var promise = in.message();
             if (!c.isReplica(in.source())) return skip("the sender is not a replica");
-            if (!promise.bal().equals(proposer.maxBallotISent1a()))
+            if (!promise.bal().equals(proposer.maxBallotISent1a())) {
                 return skip("the ballot is stale");
+            }
             if (proposer.currentState() != Phase.PHASE_1) return skip("is not in phase 1");
             if (proposer.received1bPackets().containsKey(in.source())) {
                 return skip("already has this promise");
@@ -134,8 +138,9 @@ public interface MessageHandlers {
             if (!self.acceptor().maxBal().isAtMost(proposal.bal())) {
                 return skip("has promised a newer ballot");
             }
-            if (proposal.opn() > parameters.maxIntegerVal())
-                return skip("the slot is out of range");
+            if (proposal.opn() > parameters.maxIntegerVal()) {
+                return skip("the slot number exceeds the configured maximum");
+            }
             var acceptor = self.acceptor().castVote(proposal, parameters.maxLogLength());
             return to(self.with(Replica::acceptor, acceptor)).broadcast(c.replicas(), vote);
         }
@@ -153,8 +158,9 @@ public interface MessageHandlers {
             var c = Constants.of(at, parameters);
             var learner = self.learner();
             var vote = in.message();
-            if (!self.executor().wantsVotesFor(vote.opn()))
+            if (!self.executor().isUndecided(vote.opn())) {
                 return skip("the slot is already decided");
+            }
             if (!c.isReplica(in.source())) return skip("the sender is not a replica");
             if (vote.bal().isBefore(learner.maxBallotSeen())) return skip("the ballot is stale");
             if (learner.hasVote(in.source(), vote)) return skip("already has this vote");
@@ -177,7 +183,7 @@ public interface MessageHandlers {
             var request = in.message();
             if (!c.isReplica(in.source())) return skip("the sender is not a replica");
             if (!executor.maxBalReflected().isAtMost(request.bal())) {
-                return skip("has executed in a newer ballot");
+                return skip("has executed an operation from a ballot newer than the request's");
             }
             if (executor.opsComplete() < request.opn()) return skip("is behind the requested slot");
             return to(self).send(
@@ -229,8 +235,8 @@ public interface MessageHandlers {
                 var ballot = Ballot.max(in.message().bal(), self.learner().maxBallotSeen());
                 var request = new AppStateRequest(ballot, in.message().opnCkpt());
                 // With a short pause, the delays below would suppress all heartbeats.
-                boolean hasShortPause = parameters.catchUpPause() < 4 * c.replicas().size();
-                if (!parameters.catchesUpQuietly() || hasShortPause) {
+                boolean isCatchUpPauseShort = parameters.catchUpPause() < 4 * c.replicas().size();
+                if (!parameters.catchesUpQuietly() || isCatchUpPauseShort) {
                     return to(next).send(in.source(), request);
                 }
                 // Queued heartbeats arrive in a burst, and each request costs a copy of the state.

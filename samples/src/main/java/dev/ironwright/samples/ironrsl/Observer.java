@@ -33,13 +33,14 @@ public record Observer(
         implements Ghost<Observer> {
 
     static Observer of(Bounds bounds) {
-        int historyLaneCount = bounds.recordsHistory() ? bounds.clients() * bounds.requests() : 0;
+        int historyProcessCount =
+                bounds.recordsHistory() ? bounds.clients() * bounds.requests() : 0;
         return new Observer(
                 Set.of(),
                 bounds.watchCache(),
                 false,
                 bounds.requests(),
-                History.of(historyLaneCount));
+                History.of(historyProcessCount));
     }
 
     @Override
@@ -67,17 +68,17 @@ public record Observer(
                         instanceof MessageRequest(long seqno, var request)) {
             return seqno > requests
                     ? history
-                    : history.invoked(historyLane(client, seqno), request);
+                    : history.invoked(historyProcessId(client, seqno), request);
         }
         return step.action() instanceof ClientActions.ReceiveReply
                         && step.received().orElseThrow().message()
                                 instanceof MessageReply(long seqno, var reply)
                         && seqno <= requests
-                ? history.returned(historyLane(client, seqno), reply)
+                ? history.returned(historyProcessId(client, seqno), reply)
                 : history;
     }
 
-    private int historyLane(int client, long seqno) {
+    private int historyProcessId(int client, long seqno) {
         return Math.toIntExact((long) client * requests + seqno - 1);
     }
 

@@ -101,7 +101,7 @@ public record Parameters(
 
     /// Returns the size limit of the votes that a lagging replica collects during a state
     /// transfer, or 0 if it could not recover from dropping them.
-    long maxLaggingBytes() {
+    long maxLearnerBacklogBytes() {
         return catchesUp ? 4L * maxLogBytes : 0;
     }
 

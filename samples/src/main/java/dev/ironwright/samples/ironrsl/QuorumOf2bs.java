@@ -32,22 +32,24 @@ public record QuorumOf2bs(Message2b vote, Set<HostId> voters) {
     }
 
     /// All quorums among these votes.
-    static Stream<QuorumOf2bs> findQuorums(Packets<Message2b> sent, int size) {
+    static Stream<QuorumOf2bs> findQuorums(Packets<Message2b> sent, int quorumSize) {
         var toVoterSet = mapping(Packet<Message2b>::source, toCollection(TreeSet::new));
         return sent.stream().collect(groupingBy(Packet::message, toVoterSet)).entrySet().stream()
-                .filter(entry -> entry.getValue().size() >= size)
+                .filter(entry -> entry.getValue().size() >= quorumSize)
                 .map(entry -> new QuorumOf2bs(entry.getKey(), entry.getValue()));
     }
 
     /// The oldest quorum for a slot.
-    static Optional<QuorumOf2bs> earliestQuorum(Packets<Message2b> sent, int size, long opn) {
-        return findQuorums(sent, size).filter(quorum -> quorum.vote().opn() == opn).min(BY_BALLOT);
+    static Optional<QuorumOf2bs> earliestQuorum(Packets<Message2b> sent, int quorumSize, long opn) {
+        return findQuorums(sent, quorumSize)
+                .filter(quorum -> quorum.vote().opn() == opn)
+                .min(BY_BALLOT);
     }
 
     /// The batches that are chosen for the slots from 0 on, as far as there is no gap.
-    static List<RequestBatch> chosenBatchPrefix(Packets<Message2b> sent, int size) {
+    static List<RequestBatch> chosenBatchPrefix(Packets<Message2b> sent, int quorumSize) {
         var earliestQuorumBySlot = new HashMap<Long, QuorumOf2bs>();
-        findQuorums(sent, size)
+        findQuorums(sent, quorumSize)
                 .forEach(each ->
                         earliestQuorumBySlot.merge(
                                 each.vote().opn(), each, BinaryOperator.minBy(BY_BALLOT)));

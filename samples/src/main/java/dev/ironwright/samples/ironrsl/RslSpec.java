@@ -68,8 +68,8 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
     /// The state machine executes a batch atomically.
     record ExecuteBatch(RequestBatch batch) implements SharedAction<State> {
         @Override
-        public Outcome<State> step(State shared) {
-            return to(shared.executeBatch(batch));
+        public Outcome<State> step(State state) {
+            return to(state.executeBatch(batch));
         }
     }
 }

@@ -55,10 +55,11 @@ public interface SchedulerActions {
             var proposer = self.proposer();
             if (proposer.currentState() != Phase.PHASE_1) return skip("is not in phase 1");
             if (!proposer.hasQuorumOf1bs(c)) return skip("no quorum has promised");
-            long point = self.acceptor().logTruncationPoint();
-            return to(self.with(Replica::proposer, proposer.enterPhase2(point)))
+            long truncationPoint = self.acceptor().logTruncationPoint();
+            return to(self.with(Replica::proposer, proposer.enterPhase2(truncationPoint)))
                     .broadcast(
-                            c.replicas(), new StartingPhase2(proposer.maxBallotISent1a(), point));
+                            c.replicas(),
+                            new StartingPhase2(proposer.maxBallotISent1a(), truncationPoint));
         }
     }
 
@@ -129,7 +130,9 @@ public interface SchedulerActions {
             var c = Constants.of(at, parameters);
             long opn = self.acceptor().nthHighestCheckpoint(c.quorum());
             if (opn <= self.acceptor().logTruncationPoint()) return skip("nothing to truncate");
-            var learner = self.learner().limitBytesBefore(opn, parameters.maxLaggingBytes());
+            var learner =
+                    self.learner()
+                            .evictSlotsOverByteLimit(opn, parameters.maxLearnerBacklogBytes());
             return to(
                     self.with(Replica::acceptor, self.acceptor().truncateLog(opn))
                             .with(Replica::learner, learner));

@@ -168,8 +168,9 @@ public interface SearchLimits {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
             if (self.nextActionIndex() != action) return skip("another action is scheduled");
-            if (!bounds.excludesAction(action, self))
-                return skip("the scheduled action is within the search bounds");
+            if (!bounds.excludesAction(action, self)) {
+                return skip("no search limit disables the scheduled action");
+            }
             return to(self.with(Replica::nextActionIndex, (action + 1) % Scheduling.ACTION_COUNT));
         }
     }

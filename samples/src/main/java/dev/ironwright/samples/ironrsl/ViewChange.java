@@ -17,7 +17,7 @@ record ViewChange(
         At<Client> client, At<Replica> leader, At<Replica> other, Packets<RslMessage> sent) {
 
     private static final Ballot FIRST_VIEW = new Ballot(1, 0);
-    private static final long SLOT = 0;
+    private static final long FIRST_SLOT = 0;
 
     List<Link> links() {
         return Stream.of(
@@ -92,7 +92,7 @@ record ViewChange(
         boolean hasBothPromises =
                 hasOwnPromise && proposer.received1bPackets().containsKey(other.id());
         var message = new Message1a(next());
-        var promise = new Message1b(next(), SLOT, Map.of());
+        var promise = new Message1b(next(), FIRST_SLOT, Map.of());
         return List.of(
                 link("it has sent its 1a", proposer.maxBallotISent1a().equals(next()))
                         .byDelivery(packetToLeader(leader, message)),
@@ -109,18 +109,20 @@ record ViewChange(
     private List<Link> proposalLinks() {
         var proposer = leader.state().proposer();
         boolean isInPhase2 = proposer.currentState() == Phase.PHASE_2;
-        boolean hasProposed = isInPhase2 && proposer.nextOperationNumberToPropose() > SLOT;
+        boolean hasProposed = isInPhase2 && proposer.nextOperationNumberToPropose() > FIRST_SLOT;
         return List.of(
                 link("it is in phase 2", isInPhase2)
                         .by(SchedulerActions.MaybeNominateValueAndSend2a.class, leader.id()),
                 link("it has sent its 2a", hasProposed)
-                        .byDelivery(packetToLeader(leader, new Message2a(next(), SLOT, batch()))));
+                        .byDelivery(
+                                packetToLeader(
+                                        leader, new Message2a(next(), FIRST_SLOT, batch()))));
     }
 
     private List<Link> decisionLinks() {
         boolean hasOwnVote = leaderHasVoteFrom(leader);
-        var message = new Message2a(next(), SLOT, batch());
-        var vote = new Message2b(next(), SLOT, batch());
+        var message = new Message2a(next(), FIRST_SLOT, batch());
+        var vote = new Message2b(next(), FIRST_SLOT, batch());
         return List.of(
                 link("it has voted", hasVoted(leader)).byDelivery(packetToLeader(leader, vote)),
                 link("it has its own 2b", hasOwnVote)
@@ -136,7 +138,7 @@ record ViewChange(
         return List.of(
                 link("the slot is decided", executor.nextOpToExecute().isPresent())
                         .by(SchedulerActions.MaybeExecute.class, leader.id()),
-                link("the request is executed", executor.opsComplete() > SLOT)
+                link("the request is executed", executor.opsComplete() > FIRST_SLOT)
                         .byDelivery(
                                 new Packet<>(leader.id(), client.id(), new MessageReply(1, "1"))));
     }
@@ -175,7 +177,7 @@ record ViewChange(
     }
 
     private Packet<Heartbeat> heartbeat(Ballot view, boolean suspicious) {
-        return packetToLeader(other, new Heartbeat(view, suspicious, SLOT));
+        return packetToLeader(other, new Heartbeat(view, suspicious, FIRST_SLOT));
     }
 
     private boolean wasHeartbeatSent(Ballot view, boolean suspicious) {
@@ -191,11 +193,11 @@ record ViewChange(
     }
 
     private static boolean hasVoted(At<Replica> replica) {
-        return replica.state().acceptor().votes().containsKey(SLOT);
+        return replica.state().acceptor().votes().containsKey(FIRST_SLOT);
     }
 
     private boolean leaderHasVoteFrom(At<Replica> voter) {
-        return leader.state().learner().learnerTupleAt(SLOT).stream()
+        return leader.state().learner().learnerTupleAt(FIRST_SLOT).stream()
                 .anyMatch(tuple -> tuple.received2bMessageSenders().contains(voter.id()));
     }
 }

@@ -28,18 +28,21 @@ import dev.ironwright.samples.kvcore.KvCore.UnreceivedIsKept;
 @Proof(of = RefinesOneMap.class)
 @Proof(
         of = NoKeyIsLost.class,
-        uses = {KvCoreLemmas.ReceivedWasSent.class, KvCoreLemmas.NumbersAreUnique.class})
+        uses = {KvCoreLemmas.ReceivedWasSent.class, KvCoreLemmas.SeqnosAreUnique.class})
 @Proof(of = OneOwner.class, uses = CarriedIsUnowned.class)
 @Proof(
         of = CarriedIsUnowned.class,
         uses = {
             OneOwner.class,
-            KvCoreLemmas.OneCarrierNumber.class,
+            KvCoreLemmas.OneSeqnoPerKeyInFlight.class,
             KvCoreLemmas.UnackedWasSent.class
         })
 @Proof(
         of = OneCarrier.class,
-        followsFrom = {KvCoreLemmas.OneCarrierNumber.class, KvCoreLemmas.NumbersAreUnique.class})
+        followsFrom = {
+            KvCoreLemmas.OneSeqnoPerKeyInFlight.class,
+            KvCoreLemmas.SeqnosAreUnique.class
+        })
 @Proof(
         of = UnreceivedIsKept.class,
         uses = {KvCoreLemmas.AckedWasReceived.class, KvCoreLemmas.UnackedWasSent.class})
@@ -49,8 +52,8 @@ import dev.ironwright.samples.kvcore.KvCore.UnreceivedIsKept;
             OneOwner.class,
             CarriedIsUnowned.class,
             CarrierHasTheValue.class,
-            KvCoreLemmas.StoresOnlyOwned.class,
-            KvCoreLemmas.CarriesOnlyRange.class
+            KvCoreLemmas.StoresOnlyOwnedKeys.class,
+            KvCoreLemmas.DelegatedKeysAreInRange.class
         })
 @Proof(
         of = CarrierHasTheValue.class,
@@ -77,7 +80,7 @@ interface KvCoreLemmas {
 
     /// A sender knows the numbers that it has used.
     @Proof(uses = UnackedWasSent.class)
-    record NumberWasUsed(Packet<Delegate> packet, Hosts<Host> hosts) implements Invariant {
+    record SentSeqnoWasAssigned(Packet<Delegate> packet, Hosts<Host> hosts) implements Invariant {
         @Override
         public boolean holds() {
             return packet.message().seqno()
@@ -86,7 +89,7 @@ interface KvCoreLemmas {
     }
 
     /// A receiver is not ahead of its sender.
-    @Proof(uses = NumberWasUsed.class)
+    @Proof(uses = SentSeqnoWasAssigned.class)
     record ReceivedWasSent(At<Host> sender, At<Host> receiver) implements Invariant {
         @Override
         public boolean holds() {
@@ -106,8 +109,8 @@ interface KvCoreLemmas {
     }
 
     /// A number identifies a message on its channel.
-    @Proof(uses = {NumberWasUsed.class, UnackedWasSent.class})
-    record NumbersAreUnique(Packet<Delegate> one, Packet<Delegate> other) implements Invariant {
+    @Proof(uses = {SentSeqnoWasAssigned.class, UnackedWasSent.class})
+    record SeqnosAreUnique(Packet<Delegate> one, Packet<Delegate> other) implements Invariant {
         @Override
         public boolean holds() {
             return !sameChannelAndSeqno(one, other) || one.equals(other);
@@ -116,7 +119,7 @@ interface KvCoreLemmas {
 
     /// The unreceived delegations of a key have one number.
     @Proof(uses = {CarriedIsUnowned.class, UnackedWasSent.class})
-    record OneCarrierNumber(
+    record OneSeqnoPerKeyInFlight(
             int key, Packet<Delegate> one, Packet<Delegate> other, Hosts<Host> hosts)
             implements Invariant {
         @Override
@@ -129,7 +132,7 @@ interface KvCoreLemmas {
 
     /// A delegation has values only for its range.
     @Proof(uses = UnackedWasSent.class)
-    record CarriesOnlyRange(Packet<Delegate> packet) implements Invariant {
+    record DelegatedKeysAreInRange(Packet<Delegate> packet) implements Invariant {
         @Override
         public boolean holds() {
             return packet.message().table().keySet().stream().allMatch(packet.message()::covers);
@@ -137,8 +140,8 @@ interface KvCoreLemmas {
     }
 
     /// A host stores only keys that it owns.
-    @Proof(uses = CarriesOnlyRange.class)
-    record StoresOnlyOwned(int key, At<Host> host) implements Invariant {
+    @Proof(uses = DelegatedKeysAreInRange.class)
+    record StoresOnlyOwnedKeys(int key, At<Host> host) implements Invariant {
         @Override
         public boolean holds() {
             return !host.state().table().containsKey(key) || KvCore.owns(host, key);

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// another only after it has expired on the arbiter's clock. A leader steps down early by the
 /// maximum skew, in case its clock is slow. No revocation message is needed, so the protocol is
 /// safe under network partitions.
-@CompatibleCode(current = "6a6986ed0bec9da0", earlier = "f42ece218266475f")
+@CompatibleCode(current = "1215685ddfa75983", earlier = "f42ece218266475f")
 public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
 
     /// The bounds of the search.
@@ -83,9 +83,12 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
     public record Lead(Clock now, Bounds bounds) implements Receive<Server, Lease> {
         @Override
         public Outcome<Server> step(Server self, Packet<Lease> in, Local at) {
-            if (in.message().until() <= self.lease.until) return skip("the lease is not newer");
-            if (now.tick() >= bounds.stepDownTick(in.message()))
+            if (in.message().until() <= self.lease.until) {
+                return skip("the received lease expires no later than its current lease");
+            }
+            if (now.tick() >= bounds.stepDownTick(in.message())) {
                 return skip("the lease has expired");
+            }
             return to(new Server(in.message()));
         }
     }

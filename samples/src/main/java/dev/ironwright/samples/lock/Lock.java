@@ -14,7 +14,7 @@ import java.util.stream.StreamSupport;
 ///
 /// Each transfer carries an increasing epoch number, so that hosts can reject stale transfers.
 /// The lock is safe even though the network may lose, duplicate, delay and reorder packets.
-@CompatibleCode(current = "f748c3e31e43d3d8", earlier = "a26c261cb5e581cf")
+@CompatibleCode(current = "bf182abb85696a21", earlier = "a26c261cb5e581cf")
 public final class Lock implements Protocol<Lock.Bounds> {
 
     /// The bounds of the search.
@@ -36,7 +36,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
             return LongStream.rangeClosed(0, lastEpoch).boxed().toList();
         }
 
-        boolean reachesEveryHost() {
+        boolean lockVisitsEveryHost() {
             return fair && lastEpoch >= hosts;
         }
 
@@ -109,7 +109,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
             if (!self.held) return skip("does not hold the lock");
-            if (self.epoch >= bounds.lastEpoch()) return skip("this is the last epoch");
+            if (self.epoch >= bounds.lastEpoch()) return skip("has reached the epoch limit");
             return to(new Host(false, self.epoch)).send(at.next(), new Transfer(self.epoch + 1));
         }
     }
@@ -217,7 +217,7 @@ public final class Lock implements Protocol<Lock.Bounds> {
     }
 
     /// Every host eventually holds the lock.
-    @When("reachesEveryHost")
+    @When("lockVisitsEveryHost")
     public record EveryHostGetsTheLock(At<Host> host, Hosts<Host> all) implements Chain {
         @Override
         public List<Link> links() {

@@ -13,7 +13,7 @@ import dev.ironwright.samples.lock.Lock.Transfer;
 interface LockLemmas {
 
     /// A host knows only an epoch in which it had the lock.
-    record EpochIsHistory(At<Host> host, History history) implements Invariant {
+    record HostEpochMatchesHistory(At<Host> host, History history) implements Invariant {
         @Override
         public boolean holds() {
             long epoch = host.state().epoch();
@@ -23,7 +23,7 @@ interface LockLemmas {
     }
 
     /// The last host in the history holds the lock, or can accept it.
-    record LockIsSomewhere(At<Host> host, History history, Packets<Transfer> sent)
+    record LockIsHeldOrInFlight(At<Host> host, History history, Packets<Transfer> sent)
             implements Invariant {
         @Override
         public boolean holds() {

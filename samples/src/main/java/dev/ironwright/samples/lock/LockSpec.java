@@ -41,7 +41,9 @@ public final class LockSpec implements Specification<LockSpec.Bounds> {
     public record Give(@In("servers") HostId host, Bounds bounds) implements SharedAction<Service> {
         @Override
         public Outcome<Service> step(Service service) {
-            if (service.history.size() >= bounds.lastEpoch) return skip("this is the last epoch");
+            if (service.history.size() >= bounds.lastEpoch) {
+                return skip("has reached the epoch limit");
+            }
             return to(new Service(append(service.history, host)));
         }
     }

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 /// A holder may skip neighbours when it transfers a lock. The model is a useful benchmark
 /// because its state count has a closed form: (1 + 2(D + D² + … + D^(E-1)))^K for K locks, E
 /// epochs and a maximum transfer distance of D.
+@CompatibleCode(current = "5ed1fddb68641549", earlier = "2dff4f58be22fff4")
 public final class LockRing implements Protocol<LockRing.Bounds> {
 
     /// The bounds of the search.
@@ -82,7 +83,7 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
         public Outcome<Host> step(Host self, Local at) {
             if (!self.holds(lock)) return skip("does not hold the lock");
             int epoch = self.locks.get(lock).epoch();
-            if (epoch >= bounds.epochs()) return skip("this is the last epoch");
+            if (epoch >= bounds.epochs()) return skip("the lock has reached the epoch limit");
             var receiver = at.role().get((at.index() + distance) % at.role().size());
             return to(new Host(replace(self.locks, lock, new Tenure(false, epoch))))
                     .send(receiver, new Transfer(lock, epoch + 1));

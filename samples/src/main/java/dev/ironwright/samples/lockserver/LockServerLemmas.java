@@ -78,7 +78,8 @@ interface LockServerLemmas {
     }
 
     /// For liveness: the request or the grant of a waiting client is in flight.
-    record WaitingIsPending(At<Client> client, Packets<Request> requests, Packets<Grant> grants)
+    record RequestOrGrantInFlight(
+            At<Client> client, Packets<Request> requests, Packets<Grant> grants)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -89,7 +90,7 @@ interface LockServerLemmas {
     }
 
     /// For liveness: the lock is never lost.
-    record LockIsSomewhere(
+    record LockIsNeverLost(
             At<Server> server,
             Hosts<Client> clients,
             Packets<Grant> grants,

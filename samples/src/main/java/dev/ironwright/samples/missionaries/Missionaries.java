@@ -60,12 +60,15 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
             int direction = river.boat == Bank.FIRST ? 1 : -1;
             int firstBankMissionaries = river.missionaries - direction * missionaries;
             int firstBankCannibals = river.cannibals - direction * cannibals;
-            if (firstBankMissionaries < 0 || firstBankMissionaries > bounds.missionaries)
+            if (firstBankMissionaries < 0 || firstBankMissionaries > bounds.missionaries) {
                 return skip("too few missionaries to board");
-            if (firstBankCannibals < 0 || firstBankCannibals > bounds.cannibals)
+            }
+            if (firstBankCannibals < 0 || firstBankCannibals > bounds.cannibals) {
                 return skip("too few cannibals to board");
-            if (areOutnumbered(firstBankMissionaries, firstBankCannibals))
+            }
+            if (areOutnumbered(firstBankMissionaries, firstBankCannibals)) {
                 return skip("missionaries would be eaten on the first bank");
+            }
             if (areOutnumbered(
                     bounds.missionaries - firstBankMissionaries,
                     bounds.cannibals - firstBankCannibals)) {

@@ -13,7 +13,7 @@ import java.util.List;
 /// majority has promised, the leader re-proposes the latest vote in each slot and fills gaps
 /// with no-ops. New commands then need only phase 2.
 @CompatibleCode(
-        current = "717f75c2f5b65664",
+        current = "b6d8bd7ec47ea745",
         earlier = {"6dc37a632f4581c0", "798a2699f56709b3"})
 public final class MultiPaxos
         implements Protocol<MultiPaxos.Bounds>, PhaseOne, PhaseTwo, Safety, Goals, Pictures {

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 /// The proof of Multi-Paxos, for any number of hosts, ballots and slots.
 ///
 /// It repeats the proof of `paxos` for each slot. A leader discards its promises when it takes over,
-/// so [FreeSlotsAreUnused] records what they showed about the slots that it fills later.
+/// so [NoQuorumVotesInFreeSlots] records what they showed about the slots that it fills later.
 @ProofOnly
 @Proof(of = KeepsItsPromise.class)
 @Proof(of = VotesAreProposed.class)
@@ -39,21 +39,24 @@ import java.util.stream.IntStream;
         of = ChosenSurvives.class,
         followsFrom = {
             MultiPaxosLemmas.ProposalIsSafe.class,
-            MultiPaxosLemmas.ProposalIsInRange.class,
+            MultiPaxosLemmas.ProposalBallotIsPositive.class,
             VotesAreProposed.class
         })
 @Proof(
         of = OneValuePerBallot.class,
-        uses = {MultiPaxosLemmas.BallotIsOwn.class, MultiPaxosLemmas.ProposalIsRecorded.class})
+        uses = {
+            MultiPaxosLemmas.LeaderOwnsItsBallot.class,
+            MultiPaxosLemmas.LeaderIsPastProposedSlot.class
+        })
 @Proof(of = Validity.class, uses = MultiPaxosLemmas.MergedVotesWereProposed.class)
 @Proof(
         of = PromiseIsTruthful.class,
         uses = {
-            MultiPaxosLemmas.VoteIsRemembered.class,
+            MultiPaxosLemmas.StoresSentVoteOrNewer.class,
             MultiPaxosLemmas.PromiseIsKept.class,
-            MultiPaxosLemmas.ProposalIsInRange.class
+            MultiPaxosLemmas.ProposalBallotIsPositive.class
         })
-@Proof(of = NoGapIsLeft.class, uses = MultiPaxosLemmas.SlotsAreFilled.class)
+@Proof(of = NoGapIsLeft.class, uses = MultiPaxosLemmas.EarlierSlotsHaveProposals.class)
 interface MultiPaxosLemmas {
 
     private static boolean wereProposed(Votes votes, Packets<Accept> proposals) {
@@ -100,7 +103,7 @@ interface MultiPaxosLemmas {
 
     /// A leader uses only its own ballots.
     @Proof
-    record BallotIsOwn(At<Leader> leader, Bounds bounds) implements Invariant {
+    record LeaderOwnsItsBallot(At<Leader> leader, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
             return leader.state().ballot() == 0
@@ -110,8 +113,8 @@ interface MultiPaxosLemmas {
     }
 
     /// Nothing is proposed in ballot 0.
-    @Proof(uses = BallotIsOwn.class)
-    record ProposalIsInRange(Packet<Accept> proposal) implements Invariant {
+    @Proof(uses = LeaderOwnsItsBallot.class)
+    record ProposalBallotIsPositive(Packet<Accept> proposal) implements Invariant {
         @Override
         public boolean holds() {
             return proposal.message().ballot() >= 1;
@@ -119,8 +122,8 @@ interface MultiPaxosLemmas {
     }
 
     /// The owner of a ballot knows the slots for which it has proposed.
-    @Proof(uses = BallotIsOwn.class)
-    record ProposalIsRecorded(Packet<Accept> proposal, At<Leader> leader, Bounds bounds)
+    @Proof(uses = LeaderOwnsItsBallot.class)
+    record LeaderIsPastProposedSlot(Packet<Accept> proposal, At<Leader> leader, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -134,7 +137,7 @@ interface MultiPaxosLemmas {
 
     /// A leader has proposed for every slot before its next one.
     @Proof
-    record SlotsAreFilled(At<Leader> leader, int slot, Packets<Accept> proposals)
+    record EarlierSlotsHaveProposals(At<Leader> leader, int slot, Packets<Accept> proposals)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -150,7 +153,8 @@ interface MultiPaxosLemmas {
 
     /// An acceptor stores a vote that is as late as each that it has sent.
     @Proof
-    record VoteIsRemembered(Packet<Accepted> vote, Hosts<Acceptor> acceptors) implements Invariant {
+    record StoresSentVoteOrNewer(Packet<Accepted> vote, Hosts<Acceptor> acceptors)
+            implements Invariant {
         @Override
         public boolean holds() {
             var voter = acceptors.state(vote.source());
@@ -204,9 +208,9 @@ interface MultiPaxosLemmas {
                 PromiseIsTruthful.class,
                 PromiseIsKept.class,
                 VotesAreProposed.class,
-                ProposalIsInRange.class
+                ProposalBallotIsPositive.class
             })
-    record MergeHidesNoVote(At<Leader> leader, At<Acceptor> acceptor, Packets<Accepted> votes)
+    record MergedVotesAreLatest(At<Leader> leader, At<Acceptor> acceptor, Packets<Accepted> votes)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -224,8 +228,8 @@ interface MultiPaxosLemmas {
     // 3. Majorities intersect, so every proposal is safe, and agreement follows.
 
     /// A majority has promised a leader, and has no earlier vote in a free slot.
-    @Proof(uses = MergeHidesNoVote.class)
-    record FreeSlotsAreUnused(
+    @Proof(uses = MergedVotesAreLatest.class)
+    record NoQuorumVotesInFreeSlots(
             At<Leader> leader, Hosts<Acceptor> acceptors, Packets<Accepted> votes, Bounds bounds)
             implements Invariant {
         @Override
@@ -246,8 +250,8 @@ interface MultiPaxosLemmas {
     /// No other command can be chosen in a ballot before a proposal.
     @Proof(
             uses = {
-                FreeSlotsAreUnused.class,
-                MergeHidesNoVote.class,
+                NoQuorumVotesInFreeSlots.class,
+                MergedVotesAreLatest.class,
                 MergedVotesWereProposed.class,
                 VotesAreProposed.class,
                 OneValuePerBallot.class

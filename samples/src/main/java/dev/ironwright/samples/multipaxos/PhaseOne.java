@@ -16,7 +16,9 @@ interface PhaseOne {
         @Override
         public Outcome<Leader> step(Leader self, Local at) {
             int next = bounds.nextBallot(at.self(), self.ballot());
-            if (next > bounds.lastBallot()) return skip("has no ballot left");
+            if (next > bounds.lastBallot()) {
+                return skip("its next ballot would exceed the ballot limit");
+            }
             return to(self.startBallot(next))
                     .broadcast(at.hosts(Acceptor.class), new Prepare(next));
         }
@@ -37,8 +39,9 @@ interface PhaseOne {
     record HearPromise() implements Receive<Leader, Promise> {
         @Override
         public Outcome<Leader> step(Leader self, Packet<Promise> in, Local at) {
-            if (in.message().ballot() != self.ballot())
+            if (in.message().ballot() != self.ballot()) {
                 return skip("the promise is for another ballot");
+            }
             if (self.leads()) return skip("is already the leader");
             if (self.promised().contains(in.source())) return skip("already has this promise");
             return to(self.recordPromise(in.source(), in.message().votes()));

@@ -18,7 +18,7 @@ interface PhaseTwo {
         @Override
         public Outcome<Leader> step(Leader self, Local at) {
             if (!self.leads()) return skip("is not the leader");
-            if (self.next() > bounds.lastSlot()) return skip("no slot is left");
+            if (self.next() > bounds.lastSlot()) return skip("the log is full");
             var accept = new Accept(self.ballot(), self.next(), Command.of(at.self()));
             return to(self.withNextSlot(self.next() + 1))
                     .broadcast(at.hosts(Acceptor.class), accept);

@@ -69,8 +69,8 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             return new Adder(next, key, tableSize, newSlot, 0, 0, fresh);
         }
 
-        Adder withMoveState(Place next, int newSlot, int newFreeSlot, int carriedKey) {
-            return new Adder(next, key, count, newSlot, newFreeSlot, carriedKey, fresh);
+        Adder withRehashState(Place next, int newSlot, int newFreeSlot, int keyBeingMoved) {
+            return new Adder(next, key, count, newSlot, newFreeSlot, keyBeingMoved, fresh);
         }
 
         Adder added() {
@@ -142,7 +142,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             return switch (self.place) {
                 case READING_COUNT -> to(self.goTo(Place.LOOKING, memory.count, home));
                 case READING_COUNT_AGAIN -> to(self.goTo(Place.LOOKING_AGAIN, memory.count, home));
-                default -> skip("is not starting a lookup");
+                default -> skip("its next step is not to read the table size");
             };
         }
     }
@@ -151,7 +151,9 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record Look(Bounds bounds) implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.LOOKING) return skip("is not probing");
+            if (self.place != Place.LOOKING) {
+                return skip("its next step is not to probe without the lock");
+            }
             int probedKey = memory.keyAt(self.slot);
             if (probedKey == self.key) return to(self.advanceToNextKey(bounds.keys()));
             if (probedKey == 0 || probedKey > self.key) return to(self.goTo(Place.LOCKING));
@@ -163,7 +165,9 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record Lock() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.LOCKING) return skip("is not acquiring the lock");
+            if (self.place != Place.LOCKING) {
+                return skip("its next step is not to acquire the lock");
+            }
             if (memory.locked) return skip("another thread holds the lock");
             return to(self.goTo(Place.READING_COUNT_AGAIN))
                     .write(memory.with(Memory::locked, true));
@@ -174,7 +178,9 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record LookAgain() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.LOOKING_AGAIN) return skip("is not probing under the lock");
+            if (self.place != Place.LOOKING_AGAIN) {
+                return skip("its next step is not to probe under the lock");
+            }
             int probedKey = memory.keyAt(self.slot);
             if (probedKey == self.key) return to(self.goTo(Place.UNLOCKING));
             if (probedKey != 0 && probedKey < self.key) {
@@ -182,10 +188,10 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             }
             int emptySlot = memory.nextEmptySlot(self.slot);
             if (emptySlot >= self.count) {
-                return to(self.withMoveState(Place.GATHERING, self.count - 1, 2 * self.count, 0));
+                return to(self.withRehashState(Place.GATHERING, self.count - 1, 2 * self.count, 0));
             }
             if (probedKey == 0) return to(self.goTo(Place.PUTTING));
-            return to(self.withMoveState(Place.MAKING_WAY, self.slot, emptySlot, 0));
+            return to(self.withRehashState(Place.MAKING_WAY, self.slot, emptySlot, 0));
         }
     }
 
@@ -193,10 +199,12 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record MoveUp() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.MAKING_WAY) return skip("is not shifting keys");
+            if (self.place != Place.MAKING_WAY) {
+                return skip("its next step is not to shift a key for an insertion");
+            }
             int free = self.free - 1;
             var next = free == self.slot ? Place.PUTTING : Place.MAKING_WAY;
-            return to(self.withMoveState(next, self.slot, free, 0))
+            return to(self.withRehashState(next, self.slot, free, 0))
                     .write(memory.withKeyAt(self.free, memory.keyAt(free)));
         }
     }
@@ -206,9 +214,11 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record TakeOut() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (!self.place.isResizing() || self.carried != 0) return skip("has no key to remove");
+            if (!self.place.isResizing() || self.carried != 0) {
+                return skip("its next step is not to remove a key for rehashing");
+            }
             if (self.place == Place.GATHERING && self.slot < 0) {
-                return to(self.withMoveState(Place.SPREADING, self.free, 0, 0));
+                return to(self.withRehashState(Place.SPREADING, self.free, 0, 0));
             }
             int count = 2 * self.count;
             if (self.slot == count) {
@@ -217,7 +227,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             }
             int key = memory.keyAt(self.slot);
             int next = self.place == Place.GATHERING ? self.slot - 1 : self.slot + 1;
-            return to(self.withMoveState(self.place, next, self.free, key))
+            return to(self.withRehashState(self.place, next, self.free, key))
                     .write(memory.withKeyAt(self.slot, 0));
         }
     }
@@ -226,11 +236,12 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record PutBack(Bounds bounds) implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.carried == 0) return skip("has no key to put back");
+            if (self.carried == 0) return skip("holds no key to reinsert for a table resize");
             int home = homeSlot(self.carried, bounds.keys(), 2 * self.count);
-            boolean isGathering = self.place == Place.GATHERING;
-            int slot = isGathering ? self.free - 1 : Math.max(self.free, home);
-            return to(self.withMoveState(self.place, self.slot, isGathering ? slot : slot + 1, 0))
+            boolean isCompactingKeys = self.place == Place.GATHERING;
+            int slot = isCompactingKeys ? self.free - 1 : Math.max(self.free, home);
+            return to(self.withRehashState(
+                            self.place, self.slot, isCompactingKeys ? slot : slot + 1, 0))
                     .write(memory.withKeyAt(slot, self.carried));
         }
     }
@@ -239,7 +250,9 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record Put() implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.PUTTING) return skip("is not ready to insert");
+            if (self.place != Place.PUTTING) {
+                return skip("its next step is not to write its key to the table");
+            }
             return to(self.added()).write(memory.withKeyAt(self.slot, self.key));
         }
     }
@@ -248,7 +261,9 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
     public record Unlock(Bounds bounds) implements HostSharedAction<Adder, Memory> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
-            if (self.place != Place.UNLOCKING) return skip("is not about to unlock");
+            if (self.place != Place.UNLOCKING) {
+                return skip("its next step is not to release the lock");
+            }
             return to(self.advanceToNextKey(bounds.keys()))
                     .write(memory.with(Memory::locked, false));
         }

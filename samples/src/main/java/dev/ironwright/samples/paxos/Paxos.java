@@ -20,7 +20,7 @@ import java.util.stream.StreamSupport;
 /// none. A value is chosen when a majority votes for it in one ballot, and a learner learns it
 /// by receiving those votes.
 @CompatibleCode(
-        current = "d89ff5d393c4e878",
+        current = "7155540facd0d1fa",
         earlier = {"94060041ff48cba8", "26b360cd77d5aefe"})
 public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
 
@@ -190,7 +190,9 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         @Override
         public Outcome<Proposer> step(Proposer self, Local at) {
             int next = self.nextBallot(at.self(), bounds);
-            if (next > bounds.lastBallot()) return skip("has no ballot left");
+            if (next > bounds.lastBallot()) {
+                return skip("its next ballot would exceed the ballot limit");
+            }
             return to(self.startBallot(next))
                     .broadcast(at.hosts(Acceptor.class), new Prepare(next));
         }
@@ -211,8 +213,9 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
     public record HearPromise() implements Receive<Proposer, Promise> {
         @Override
         public Outcome<Proposer> step(Proposer self, Packet<Promise> in, Local at) {
-            if (in.message().ballot() != self.ballot)
+            if (in.message().ballot() != self.ballot) {
                 return skip("the promise is for another ballot");
+            }
             if (self.proposed) return skip("has already proposed");
             if (self.promised.contains(in.source())) return skip("already has this promise");
             return to(self.recordPromise(in.source(), in.message().vote()));

@@ -41,24 +41,24 @@ import java.util.stream.IntStream;
 @Proof(
         of = Agreement.class,
         followsFrom = {
-            PaxosLemmas.ChosenSurvives.class,
+            PaxosLemmas.LaterProposalsMatchChosen.class,
             PaxosLemmas.VoteWasProposed.class,
             PaxosLemmas.OneValuePerBallot.class
         })
-@Proof(of = Validity.class, uses = PaxosLemmas.NewestWasProposed.class)
+@Proof(of = Validity.class, uses = PaxosLemmas.NewestVoteWasProposed.class)
 @Proof(
         of = LearnedIsChosen.class,
         followsFrom = {
             LearnedFromMajority.class,
-            PaxosLemmas.VotersHaveVoted.class,
-            PaxosLemmas.MajorityIsFixed.class
+            PaxosLemmas.CountedVotesWereCast.class,
+            PaxosLemmas.MajoritySizeIsCorrect.class
         })
-@Proof(of = LearnedFromMajority.class, uses = PaxosLemmas.MajorityIsFixed.class)
+@Proof(of = LearnedFromMajority.class, uses = PaxosLemmas.MajoritySizeIsCorrect.class)
 @Proof(
         of = PromiseIsTruthful.class,
         followsFrom = {
             PaxosLemmas.ReportedVoteWasCast.class,
-            PaxosLemmas.PromiseHidesNoVote.class,
+            PaxosLemmas.PromiseReportsLatestVote.class,
             PaxosLemmas.VoteWasProposed.class,
             PaxosLemmas.OneValuePerBallot.class
         })
@@ -67,8 +67,8 @@ import java.util.stream.IntStream;
         uses = {
             Agreement.class,
             LearnedIsChosen.class,
-            PaxosLemmas.VoteIsValid.class,
-            PaxosLemmas.MajorityIsFixed.class
+            PaxosLemmas.VoteIsForProposerValue.class,
+            PaxosLemmas.MajoritySizeIsCorrect.class
         })
 interface PaxosLemmas {
 
@@ -77,7 +77,7 @@ interface PaxosLemmas {
     }
 
     /// Returns true if the acceptor has no vote after `reported` and before `ballot`.
-    private static boolean coversEarlierVotes(
+    private static boolean reportsLatestVote(
             Optional<Vote> reported, HostId acceptor, int ballot, Votes votes) {
         return votes.cast().stream()
                 .filter(cast -> cast.acceptor().equals(acceptor) && cast.vote().ballot() < ballot)
@@ -106,7 +106,7 @@ interface PaxosLemmas {
 
     /// The ghost variable keeps the size of a majority.
     @Proof
-    record MajorityIsFixed(Votes votes, Bounds bounds) implements Invariant {
+    record MajoritySizeIsCorrect(Votes votes, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
             return votes.majority() == bounds.acceptors() / 2 + 1;
@@ -117,7 +117,7 @@ interface PaxosLemmas {
 
     /// A proposer uses only its own ballots.
     @Proof
-    record BallotIsOwn(At<Proposer> proposer, Bounds bounds) implements Invariant {
+    record ProposerOwnsItsBallot(At<Proposer> proposer, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
             return proposer.state().ballot() == 0
@@ -127,8 +127,8 @@ interface PaxosLemmas {
     }
 
     /// The owner of a ballot knows that it has proposed.
-    @Proof(uses = BallotIsOwn.class)
-    record ProposalIsRecorded(Packet<Accept> proposal, At<Proposer> proposer, Bounds bounds)
+    @Proof(uses = ProposerOwnsItsBallot.class)
+    record ProposerRecordsProposal(Packet<Accept> proposal, At<Proposer> proposer, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -140,7 +140,7 @@ interface PaxosLemmas {
     }
 
     /// One value at most is proposed in a ballot.
-    @Proof(uses = {BallotIsOwn.class, ProposalIsRecorded.class})
+    @Proof(uses = {ProposerOwnsItsBallot.class, ProposerRecordsProposal.class})
     record OneValuePerBallot(Packet<Accept> one, Packet<Accept> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -162,7 +162,7 @@ interface PaxosLemmas {
 
     /// Each vote is for a proposer's value.
     @Proof(followsFrom = {VoteWasProposed.class, Validity.class})
-    record VoteIsValid(Votes votes, Bounds bounds) implements Invariant {
+    record VoteIsForProposerValue(Votes votes, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
             var values = new ConsensusSpec.Bounds(bounds.proposers(), bounds.learners()).values();
@@ -224,17 +224,17 @@ interface PaxosLemmas {
 
     /// A promise omits no later vote.
     @Proof(uses = {StoredVoteIsLatest.class, PromiseIsKept.class})
-    record PromiseHidesNoVote(Packet<Promise> promise, Votes votes) implements Invariant {
+    record PromiseReportsLatestVote(Packet<Promise> promise, Votes votes) implements Invariant {
         @Override
         public boolean holds() {
-            return coversEarlierVotes(
+            return reportsLatestVote(
                     promise.message().vote(), promise.source(), promise.message().ballot(), votes);
         }
     }
 
     /// The newest reported vote is for a proposal.
     @Proof(uses = {ReportedVoteWasCast.class, VoteWasProposed.class})
-    record NewestWasProposed(At<Proposer> proposer, Packets<Accept> proposals)
+    record NewestVoteWasProposed(At<Proposer> proposer, Packets<Accept> proposals)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -244,15 +244,15 @@ interface PaxosLemmas {
     }
 
     /// The newest reported vote covers every acceptor that has promised.
-    @Proof(uses = {PromiseHidesNoVote.class, PromiseIsKept.class})
-    record NewestHidesNoVote(At<Proposer> proposer, At<Acceptor> acceptor, Votes votes)
+    @Proof(uses = {PromiseReportsLatestVote.class, PromiseIsKept.class})
+    record ProposerHasLatestVote(At<Proposer> proposer, At<Acceptor> acceptor, Votes votes)
             implements Invariant {
         @Override
         public boolean holds() {
             var self = proposer.state();
             return !self.promised().contains(acceptor.id())
                     || acceptor.state().promised() >= self.ballot()
-                            && coversEarlierVotes(
+                            && reportsLatestVote(
                                     self.newest(), acceptor.id(), self.ballot(), votes);
         }
     }
@@ -262,9 +262,9 @@ interface PaxosLemmas {
     /// No other value can be chosen in a ballot before a proposal.
     @Proof(
             uses = {
-                MajorityIsFixed.class,
-                NewestHidesNoVote.class,
-                NewestWasProposed.class,
+                MajoritySizeIsCorrect.class,
+                ProposerHasLatestVote.class,
+                NewestVoteWasProposed.class,
                 VoteWasProposed.class,
                 OneValuePerBallot.class
             })
@@ -281,7 +281,7 @@ interface PaxosLemmas {
 
     /// Every later ballot proposes a chosen value.
     @Proof(followsFrom = ProposalIsSafe.class)
-    record ChosenSurvives(Packet<Accept> proposal, Votes votes) implements Invariant {
+    record LaterProposalsMatchChosen(Packet<Accept> proposal, Votes votes) implements Invariant {
         @Override
         public boolean holds() {
             return votes.cast().stream()
@@ -296,7 +296,7 @@ interface PaxosLemmas {
 
     /// A learner counts real votes, and learns their value.
     @Proof(uses = {SentVoteWasCast.class, VoteWasProposed.class, OneValuePerBallot.class})
-    record VotersHaveVoted(At<Learner> learner, Votes votes) implements Invariant {
+    record CountedVotesWereCast(At<Learner> learner, Votes votes) implements Invariant {
         @Override
         public boolean holds() {
             var self = learner.state();

@@ -13,7 +13,7 @@ import java.util.Set;
 /// Each ballot has its own proposer. The claims are IronFleet's lemmas about messages and
 /// votes, restricted to one slot. Their conjunction is inductive and implies that at most one
 /// value is chosen. `prove` shows that for any number of acceptors; see [MajorityInvariants].
-@CompatibleCode(current = "0c8fdd97f7ed1307", earlier = "4fa3890ff87ffe6b")
+@CompatibleCode(current = "aaeca29b022d1564", earlier = "4fa3890ff87ffe6b")
 public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvariants {
 
     /// The bounds of the search.
@@ -125,8 +125,9 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
     public record HearPromise() implements Receive<Proposer, Promise> {
         @Override
         public Outcome<Proposer> step(Proposer self, Packet<Promise> in, Local at) {
-            if (in.message().ballot() != ballotOf(at.self()))
+            if (in.message().ballot() != ballotOf(at.self())) {
                 return skip("the promise is for another ballot");
+            }
             if (self.proposed.isPresent()) return skip("has already proposed");
             if (self.promised.contains(in.source())) return skip("already has this promise");
             return to(self.recordPromise(in.source(), in.message().vote()));
@@ -143,7 +144,7 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
                 return skip("no majority has promised");
             }
             if (self.newest.isPresent() && self.newest.get().value != value) {
-                return skip("a promise reports another value");
+                return skip("the highest-ballot vote in its promises is for another value");
             }
             return to(self.with(Proposer::proposed, Optional.of(value)))
                     .broadcast(at.hosts(Acceptor.class), new Accept(ballotOf(at.self()), value));

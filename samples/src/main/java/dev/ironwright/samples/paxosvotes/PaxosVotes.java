@@ -120,8 +120,9 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
         public Outcome<Leader> step(Leader self, Inbox<OneB> in, Local at) {
             if (self.proposed.contains(ballot)) return skip("has already proposed in this ballot");
             if (!bounds.isQuorum(in.size())) return skip("no quorum has promised");
-            if (!quorumReportsNoVote(in) && !matchesLatestVote(in))
+            if (!quorumReportsNoVote(in) && !matchesLatestVote(in)) {
                 return skip("no quorum shows this value safe");
+            }
             return to(new Leader(plus(self.proposed, ballot)))
                     .broadcast(at.hosts(Acceptor.class), new TwoA(ballot, value));
         }

@@ -74,7 +74,9 @@ interface Byzantine {
                     at.role().stream()
                             .filter(it -> bounds.isFaulty(it) || senders.contains(it))
                             .count();
-            if (signatures < bounds.quorumSize()) return skip("cannot forge signatures");
+            if (signatures < bounds.quorumSize()) {
+                return skip("has too few signatures for a prepared certificate");
+            }
             var certificate = Optional.of(new Proposal(earlier, value));
             return to(self).broadcast(at.peers(), new ViewChange(view, certificate));
         }

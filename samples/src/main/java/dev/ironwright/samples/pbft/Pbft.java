@@ -54,8 +54,8 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
 
         /// Agreement does not depend on the order of the primaries, so the proof ignores it.
         @Opaque
-        static int primaryIndex(int turn, int replicas) {
-            return turn % replicas;
+        static int primaryIndex(int viewPlusOffset, int replicas) {
+            return viewPlusOffset % replicas;
         }
 
         boolean allowsViewChange() {
@@ -139,19 +139,19 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
 
     /// Returns true if the ViewChange messages of some quorum allow the value: they report no
     /// certificate, or their latest one has this value.
-    static boolean isJustified(Value value, Inbox<PbftMessage> in, Bounds bounds) {
-        return countViewChangesUpTo(-1, in) >= bounds.quorumSize()
+    static boolean viewChangesAllowValue(Value value, Inbox<PbftMessage> in, Bounds bounds) {
+        return countPreparedNoLaterThan(-1, in) >= bounds.quorumSize()
                 || in.messages()
                         .anyMatch(message ->
                                 message instanceof ViewChange report
                                         && report.prepared().isPresent()
                                         && report.prepared().get().value() == value
-                                        && countViewChangesUpTo(viewOf(report.prepared()), in)
+                                        && countPreparedNoLaterThan(viewOf(report.prepared()), in)
                                                 >= bounds.quorumSize());
     }
 
     /// Counts the replicas that report no certificate of a later view.
-    static int countViewChangesUpTo(int view, Inbox<PbftMessage> in) {
+    static int countPreparedNoLaterThan(int view, Inbox<PbftMessage> in) {
         return in.sources(
                         it -> it instanceof ViewChange report && viewOf(report.prepared()) <= view)
                 .size();
@@ -171,8 +171,9 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             if (self.view != view) return skip("is in another view");
             if (!bounds.isPrimary(at.self(), view)) return skip("is not the primary");
             if (self.accepted.isPresent()) return skip("has already proposed in this view");
-            if (view > 0 && !isJustified(value, in, bounds))
-                return skip("no quorum justifies the value");
+            if (view > 0 && !viewChangesAllowValue(value, in, bounds)) {
+                return skip("no quorum of ViewChange messages allows proposing this value");
+            }
             return to(self.with(Replica::accepted, Optional.of(value)))
                     .broadcast(at.peers(), new Proposal(view, value).toPrimaryMessage());
         }
@@ -196,8 +197,9 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             if (proposers.stream().noneMatch(it -> bounds.isPrimary(it, view))) {
                 return skip("the primary has not proposed this value");
             }
-            if (view > 0 && !isJustified(value, in, bounds))
+            if (view > 0 && !viewChangesAllowValue(value, in, bounds)) {
                 return skip("no quorum justifies the NewView");
+            }
             return to(self.with(Replica::accepted, Optional.of(value)))
                     .broadcast(at.peers(), new Prepare(new Proposal(view, value)));
         }
@@ -216,8 +218,9 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             var proposal = new Proposal(view, value);
             if (bounds.isFaulty(at.self())) return skip("is Byzantine");
             if (self.view != view) return skip("is in another view");
-            if (!self.accepted.equals(Optional.of(value)))
+            if (!self.accepted.equals(Optional.of(value))) {
                 return skip("has not accepted this value");
+            }
             if (viewOf(self.prepared) == view) return skip("is already prepared in this view");
             if (!isQuorum(in.sources(_ -> true), at, bounds)) return skip("no quorum has accepted");
             return to(self.with(Replica::prepared, Optional.of(proposal)))
@@ -250,7 +253,7 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
             if (bounds.isFaulty(at.self())) return skip("is Byzantine");
-            if (self.view >= bounds.lastView()) return skip("is in the last view");
+            if (self.view >= bounds.lastView()) return skip("has reached the view number limit");
             return to(new Replica(self.view + 1, Optional.empty(), self.prepared, self.decided))
                     .broadcast(at.role(), new ViewChange(self.view + 1, self.prepared));
         }

@@ -16,26 +16,26 @@ import java.util.function.Predicate;
 /// The proof of agreement, for any number of views and all n > 3f.
 ///
 /// Two quorums share a correct replica, so a view has certificates for at most one value. The central
-/// lemma is [EndorsementIsSafe]: when a correct replica endorses a value, no other value can be
+/// lemma is [PrepareValueIsSafe]: when a correct replica endorses a value, no other value can be
 /// decided in an earlier view.
 @ProofOnly
 @Proof(
         of = Agreement.class,
         followsFrom = {
-            PbftLemmas.DeciderHasCommitted.class,
-            PbftLemmas.CommitIsGenuine.class,
-            PbftLemmas.DecisionSurvives.class
+            PbftLemmas.DecidedImpliesCommitSent.class,
+            PbftLemmas.CommitsAgreeWithinView.class,
+            PbftLemmas.LaterViewsPreserveDecision.class
         })
 interface PbftLemmas {
 
-    private static boolean hasEndorsed(
+    private static boolean sentPrepareOrProposal(
             HostId replica, Proposal proposal, Packets<Endorsement> endorsements) {
         return endorsements.stream()
                 .anyMatch(it ->
                         it.source().equals(replica) && it.message().proposal().equals(proposal));
     }
 
-    private static boolean hasCommitted(
+    private static boolean hasSentCommit(
             HostId replica, Proposal proposal, Packets<Commit> commits) {
         return commits.stream()
                 .anyMatch(it ->
@@ -53,7 +53,7 @@ interface PbftLemmas {
 
     /// Returns true if a correct replica has endorsed the proposal, and none has sent Commit for
     /// another value in its view.
-    private static boolean isEndorsedUncontested(
+    private static boolean hasPrepareAndNoCommitConflict(
             Proposal proposal,
             Packets<Endorsement> endorsements,
             Packets<Commit> commits,
@@ -72,20 +72,21 @@ interface PbftLemmas {
 
     /// A replica has endorsed the value that it has accepted.
     @Proof
-    record AcceptedWasEndorsed(At<Replica> replica, Packets<Endorsement> endorsements)
+    record AcceptedImpliesPrepareSent(At<Replica> replica, Packets<Endorsement> endorsements)
             implements Invariant {
         @Override
         public boolean holds() {
             var self = replica.state();
             return self.accepted().stream()
                     .allMatch(it ->
-                            hasEndorsed(replica.id(), new Proposal(self.view(), it), endorsements));
+                            sentPrepareOrProposal(
+                                    replica.id(), new Proposal(self.view(), it), endorsements));
         }
     }
 
     /// A replica remembers its endorsement until it leaves the view.
     @Proof
-    record EndorsementIsRemembered(
+    record PrepareMatchesSenderState(
             Packet<Endorsement> endorsement, Hosts<Replica> replicas, Bounds bounds)
             implements Invariant {
         @Override
@@ -100,8 +101,8 @@ interface PbftLemmas {
     }
 
     /// A replica endorses one value in a view.
-    @Proof(uses = EndorsementIsRemembered.class)
-    record OneEndorsementPerView(Packet<Endorsement> one, Packet<Endorsement> other, Bounds bounds)
+    @Proof(uses = PrepareMatchesSenderState.class)
+    record OnePrepareValuePerView(Packet<Endorsement> one, Packet<Endorsement> other, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -114,19 +115,20 @@ interface PbftLemmas {
 
     /// A prepared replica has sent Commit.
     @Proof
-    record PreparedHasCommitted(At<Replica> replica, Packets<Commit> commits) implements Invariant {
+    record PreparedImpliesCommitSent(At<Replica> replica, Packets<Commit> commits)
+            implements Invariant {
         @Override
         public boolean holds() {
             return replica.state().prepared().stream()
                     .allMatch(it ->
                             it.view() <= replica.state().view()
-                                    && hasCommitted(replica.id(), it, commits));
+                                    && hasSentCommit(replica.id(), it, commits));
         }
     }
 
     /// A replica that has decided is correct, and has sent Commit.
-    @Proof(uses = PreparedHasCommitted.class)
-    record DeciderHasCommitted(At<Replica> replica, Packets<Commit> commits, Bounds bounds)
+    @Proof(uses = PreparedImpliesCommitSent.class)
+    record DecidedImpliesCommitSent(At<Replica> replica, Packets<Commit> commits, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -134,14 +136,14 @@ interface PbftLemmas {
                     .allMatch(it ->
                             it.view() >= 0
                                     && !bounds.isFaulty(replica.id())
-                                    && hasCommitted(replica.id(), it, commits));
+                                    && hasSentCommit(replica.id(), it, commits));
         }
     }
 
     /// A replica replaces a certificate only by a later one.
-    @Proof(uses = PreparedHasCommitted.class)
-    record CertificateIsKept(Packet<Commit> commit, Hosts<Replica> replicas, Bounds bounds)
-            implements Invariant {
+    @Proof(uses = PreparedImpliesCommitSent.class)
+    record PreparedViewAtLeastCommitView(
+            Packet<Commit> commit, Hosts<Replica> replicas, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
             return bounds.isFaulty(commit.source())
@@ -151,8 +153,8 @@ interface PbftLemmas {
     }
 
     /// The sender of a ViewChange has left the earlier views, and hides no certificate of them.
-    @Proof(uses = CertificateIsKept.class)
-    record ReportIsTruthful(
+    @Proof(uses = PreparedViewAtLeastCommitView.class)
+    record ViewChangeHasLatestCertificate(
             Packet<ViewChange> report,
             Hosts<Replica> replicas,
             Packets<Commit> commits,
@@ -174,8 +176,8 @@ interface PbftLemmas {
     // 2. Certificates have quorums, so they agree within a view.
 
     /// A quorum has endorsed the proposal of a correct replica's Commit.
-    @Proof(uses = AcceptedWasEndorsed.class)
-    record CommitHasQuorum(
+    @Proof(uses = AcceptedImpliesPrepareSent.class)
+    record CommitHasPrepareQuorum(
             Packet<Commit> commit,
             Hosts<Replica> replicas,
             Packets<Endorsement> endorsements,
@@ -186,13 +188,15 @@ interface PbftLemmas {
             var proposal = commit.message().proposal();
             return bounds.isFaulty(commit.source())
                     || someQuorumSatisfies(
-                            replicas, bounds, it -> hasEndorsed(it.id(), proposal, endorsements));
+                            replicas,
+                            bounds,
+                            it -> sentPrepareOrProposal(it.id(), proposal, endorsements));
         }
     }
 
     /// A quorum has endorsed every reported certificate, even that of a faulty replica.
-    @Proof(uses = {PreparedHasCommitted.class, CommitHasQuorum.class})
-    record ReportHasQuorum(
+    @Proof(uses = {PreparedImpliesCommitSent.class, CommitHasPrepareQuorum.class})
+    record CertificateHasPrepareQuorum(
             Packet<ViewChange> report,
             Hosts<Replica> replicas,
             Packets<Endorsement> endorsements,
@@ -205,13 +209,13 @@ interface PbftLemmas {
                     || someQuorumSatisfies(
                             replicas,
                             bounds,
-                            it -> hasEndorsed(it.id(), certificate.get(), endorsements));
+                            it -> sentPrepareOrProposal(it.id(), certificate.get(), endorsements));
         }
     }
 
     /// Correct replicas send Commit for one value in a view, which one of them has endorsed.
-    @Proof(followsFrom = {CommitHasQuorum.class, OneEndorsementPerView.class})
-    record CommitIsGenuine(
+    @Proof(followsFrom = {CommitHasPrepareQuorum.class, OnePrepareValuePerView.class})
+    record CommitsAgreeWithinView(
             Packet<Commit> commit,
             Packets<Endorsement> endorsements,
             Packets<Commit> commits,
@@ -220,7 +224,7 @@ interface PbftLemmas {
         @Override
         public boolean holds() {
             return bounds.isFaulty(commit.source())
-                    || isEndorsedUncontested(
+                    || hasPrepareAndNoCommitConflict(
                             commit.message().proposal(), endorsements, commits, bounds);
         }
     }
@@ -228,11 +232,11 @@ interface PbftLemmas {
     /// A reported certificate has that value too.
     @Proof(
             followsFrom = {
-                ReportHasQuorum.class,
-                CommitHasQuorum.class,
-                OneEndorsementPerView.class
+                CertificateHasPrepareQuorum.class,
+                CommitHasPrepareQuorum.class,
+                OnePrepareValuePerView.class
             })
-    record ReportIsGenuine(
+    record CertificateAgreesWithCommits(
             Packet<ViewChange> report,
             Packets<Endorsement> endorsements,
             Packets<Commit> commits,
@@ -241,15 +245,16 @@ interface PbftLemmas {
         @Override
         public boolean holds() {
             return report.message().prepared().stream()
-                    .allMatch(it -> isEndorsedUncontested(it, endorsements, commits, bounds));
+                    .allMatch(
+                            it -> hasPrepareAndNoCommitConflict(it, endorsements, commits, bounds));
         }
     }
 
     // 3. A view change preserves every possible decision.
 
     /// A quorum has left each earlier view without sending Commit for another value.
-    @Proof(uses = {ReportIsTruthful.class, ReportIsGenuine.class})
-    record EndorsementIsSafe(
+    @Proof(uses = {ViewChangeHasLatestCertificate.class, CertificateAgreesWithCommits.class})
+    record PrepareValueIsSafe(
             Packet<Endorsement> endorsement,
             int view,
             Value value,
@@ -259,22 +264,22 @@ interface PbftLemmas {
             implements Invariant {
         @Override
         public boolean holds() {
-            var endorsedProposal = endorsement.message().proposal();
+            var sentProposal = endorsement.message().proposal();
             var rivalProposal = new Proposal(view, value);
             return bounds.isFaulty(endorsement.source())
-                    || view >= endorsedProposal.view()
-                    || value == endorsedProposal.value()
+                    || view >= sentProposal.view()
+                    || value == sentProposal.value()
                     || someQuorumSatisfies(
                             replicas,
                             bounds,
                             it ->
                                     it.state().view() > view
-                                            && !hasCommitted(it.id(), rivalProposal, commits));
+                                            && !hasSentCommit(it.id(), rivalProposal, commits));
         }
     }
 
     /// A quorum has sent Commit for a decided proposal.
-    @Proof(uses = PreparedHasCommitted.class)
+    @Proof(uses = PreparedImpliesCommitSent.class)
     record DecisionHasQuorum(
             At<Replica> replica, Hosts<Replica> replicas, Packets<Commit> commits, Bounds bounds)
             implements Invariant {
@@ -286,22 +291,23 @@ interface PbftLemmas {
                             && someQuorumSatisfies(
                                     replicas,
                                     bounds,
-                                    it -> hasCommitted(it.id(), decision.get(), commits));
+                                    it -> hasSentCommit(it.id(), decision.get(), commits));
         }
     }
 
     /// In later views, correct replicas endorse only the decided value.
-    @Proof(followsFrom = {EndorsementIsSafe.class, DecisionHasQuorum.class})
-    record DecisionSurvives(At<Replica> replica, Packet<Endorsement> endorsement, Bounds bounds)
+    @Proof(followsFrom = {PrepareValueIsSafe.class, DecisionHasQuorum.class})
+    record LaterViewsPreserveDecision(
+            At<Replica> replica, Packet<Endorsement> endorsement, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
-            var endorsedProposal = endorsement.message().proposal();
+            var sentProposal = endorsement.message().proposal();
             return bounds.isFaulty(endorsement.source())
                     || replica.state().decided().stream()
                             .allMatch(it ->
-                                    it.view() >= endorsedProposal.view()
-                                            || it.value() == endorsedProposal.value());
+                                    it.view() >= sentProposal.view()
+                                            || it.value() == sentProposal.value());
         }
     }
 }

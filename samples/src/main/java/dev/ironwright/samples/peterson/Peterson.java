@@ -70,7 +70,9 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
     public record RaiseFlag() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
-            if (self.place != Place.RAISING_FLAG) return skip("is not about to raise its flag");
+            if (self.place != Place.RAISING_FLAG) {
+                return skip("its next step is not to raise its flag");
+            }
             return to(new Contender(Place.LETTING_THE_OTHER_GO))
                     .write(memory.with(Memory::flags, replace(memory.flags, at.index(), true)));
         }
@@ -80,7 +82,9 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
     public record LetTheOtherGo() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
-            if (self.place != Place.LETTING_THE_OTHER_GO) return skip("is not yielding the turn");
+            if (self.place != Place.LETTING_THE_OTHER_GO) {
+                return skip("its next step is not to give the turn to the other process");
+            }
             return to(new Contender(Place.WAITING))
                     .write(memory.with(Memory::turn, at.next().index()));
         }
@@ -90,7 +94,9 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
     public record Enter() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
-            if (self.place != Place.WAITING) return skip("is not waiting");
+            if (self.place != Place.WAITING) {
+                return skip("is not waiting to enter the critical section");
+            }
             if (memory.flags.get(at.next().index()) && memory.turn != at.index()) {
                 return skip("the other process has its flag raised and has the turn");
             }
@@ -111,7 +117,9 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
     public record LowerFlag() implements HostSharedAction<Contender, Memory> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
-            if (self.place != Place.LOWERING_FLAG) return skip("is not about to lower its flag");
+            if (self.place != Place.LOWERING_FLAG) {
+                return skip("its next step is not to lower its flag");
+            }
             return to(new Contender(Place.RESTING))
                     .write(memory.with(Memory::flags, replace(memory.flags, at.index(), false)));
         }

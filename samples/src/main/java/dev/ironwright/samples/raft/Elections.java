@@ -17,7 +17,9 @@ interface Elections {
         public Outcome<Server> step(Server self, Local at) {
             int term = self.term() + 1;
             if (self.leads()) return skip("is already the leader");
-            if (!bounds.mayCampaign(at.self(), term)) return skip("may not campaign in this term");
+            if (!bounds.mayCampaign(at.self(), term)) {
+                return skip("is not configured as a candidate for the next term");
+            }
             return to(self.becomeCandidate(at.self()))
                     .broadcast(
                             at.peers(),

@@ -36,14 +36,14 @@ import java.util.stream.IntStream;
     LogWithinTerm.class
 })
 @Proof(of = LeaderAppendOnly.class)
-@Proof(of = OneVotePerTerm.class, uses = RaftLemmas.VoteIsRemembered.class)
+@Proof(of = OneVotePerTerm.class, uses = RaftLemmas.VoteMatchesVotedFor.class)
 @Proof(
         of = ElectionSafety.class,
-        followsFrom = {RaftLemmas.LeaderWasElected.class, RaftLemmas.WinnerIsOnlySender.class})
+        followsFrom = {RaftLemmas.LeaderWasElected.class, RaftLemmas.OnlyLeaderSendsAppends.class})
 @Proof(
         of = LogMatching.class,
-        uses = {RaftLemmas.LogMatchesPacket.class, RaftLemmas.LeaderHasOwnEntries.class})
-@Proof(of = LogWithinTerm.class, followsFrom = RaftLemmas.EntriesWithinTerm.class)
+        uses = {RaftLemmas.LogMatchesPacket.class, RaftLemmas.LeaderHasEntriesOfItsTerm.class})
+@Proof(of = LogWithinTerm.class, followsFrom = RaftLemmas.NoFutureTermInLog.class)
 interface RaftLemmas {
 
     /// Returns true if the votes for a server, with its own, are a majority.
@@ -81,7 +81,7 @@ interface RaftLemmas {
 
     /// A server asks only others for votes.
     @Proof
-    record AsksOthers(Packet<RequestVote> request) implements Invariant {
+    record NoVoteRequestToSelf(Packet<RequestVote> request) implements Invariant {
         @Override
         public boolean holds() {
             return !request.source().equals(request.destination());
@@ -89,8 +89,9 @@ interface RaftLemmas {
     }
 
     /// A voter remembers its vote for as long as it is in that term.
-    @Proof(uses = AsksOthers.class)
-    record VoteIsRemembered(Packet<VoteGranted> vote, Hosts<Server> servers) implements Invariant {
+    @Proof(uses = NoVoteRequestToSelf.class)
+    record VoteMatchesVotedFor(Packet<VoteGranted> vote, Hosts<Server> servers)
+            implements Invariant {
         @Override
         public boolean holds() {
             return !vote.source().equals(vote.destination())
@@ -103,7 +104,7 @@ interface RaftLemmas {
 
     /// A candidate or a leader has voted for itself.
     @Proof
-    record VotesForItself(At<Server> server) implements Invariant {
+    record NonFollowerVotedForItself(At<Server> server) implements Invariant {
         @Override
         public boolean holds() {
             return server.state().part() == Server.Part.FOLLOWER
@@ -112,7 +113,7 @@ interface RaftLemmas {
     }
 
     /// A former leader has voted only for itself in that term, and is no longer a candidate.
-    @Proof(uses = {VotesForItself.class, VoteIsRemembered.class})
+    @Proof(uses = {NonFollowerVotedForItself.class, VoteMatchesVotedFor.class})
     record SenderVotedForItself(
             Packet<AppendEntries> sent, Hosts<Server> servers, Packets<VoteGranted> votes)
             implements Invariant {
@@ -129,7 +130,7 @@ interface RaftLemmas {
     // 2. Majorities intersect, so a term has one leader.
 
     /// A leader has a majority.
-    @Proof(uses = VoteIsRemembered.class)
+    @Proof(uses = VoteMatchesVotedFor.class)
     record LeaderWasElected(
             At<Server> server, Hosts<Server> servers, Packets<VoteGranted> votes, Bounds bounds)
             implements Invariant {
@@ -141,7 +142,7 @@ interface RaftLemmas {
     }
 
     /// The sender of entries had a majority.
-    @Proof(uses = {VoteIsRemembered.class, LeaderWasElected.class})
+    @Proof(uses = {VoteMatchesVotedFor.class, LeaderWasElected.class})
     record SenderWasElected(
             Packet<AppendEntries> sent,
             Hosts<Server> servers,
@@ -159,11 +160,11 @@ interface RaftLemmas {
             followsFrom = {
                 SenderWasElected.class,
                 SenderVotedForItself.class,
-                VotesForItself.class,
-                VoteIsRemembered.class,
+                NonFollowerVotedForItself.class,
+                VoteMatchesVotedFor.class,
                 OneVotePerTerm.class
             })
-    record WinnerIsOnlySender(
+    record OnlyLeaderSendsAppends(
             At<Server> server,
             Packet<AppendEntries> sent,
             Hosts<Server> servers,
@@ -182,8 +183,8 @@ interface RaftLemmas {
     // 3. Only the leader of a term creates its entries, one for each index.
 
     /// A candidate is elected only in a term without entries.
-    @Proof(followsFrom = {WinnerIsOnlySender.class, VoteIsRemembered.class})
-    record ElectedTermIsNew(
+    @Proof(followsFrom = {OnlyLeaderSendsAppends.class, VoteMatchesVotedFor.class})
+    record NoAppendsBeforeElection(
             At<Server> server,
             Packet<AppendEntries> sent,
             Packets<VoteGranted> votes,
@@ -206,8 +207,8 @@ interface RaftLemmas {
     }
 
     /// No entry is newer than its server.
-    @Proof(uses = SentWithinTerm.class)
-    record EntriesWithinTerm(At<Server> server) implements Invariant {
+    @Proof(uses = NoFutureTermInAppend.class)
+    record NoFutureTermInLog(At<Server> server) implements Invariant {
         @Override
         public boolean holds() {
             return server.state().log().entries().stream()
@@ -216,8 +217,8 @@ interface RaftLemmas {
     }
 
     /// No entry is newer than its message.
-    @Proof(uses = EntriesWithinTerm.class)
-    record SentWithinTerm(Packet<AppendEntries> sent) implements Invariant {
+    @Proof(uses = NoFutureTermInLog.class)
+    record NoFutureTermInAppend(Packet<AppendEntries> sent) implements Invariant {
         @Override
         public boolean holds() {
             return sent.message().entry().stream()
@@ -226,8 +227,8 @@ interface RaftLemmas {
     }
 
     /// A leader has announced itself to every peer.
-    @Proof(uses = VoteIsRemembered.class)
-    record LeaderHasAnnounced(At<Server> leader, Packets<AppendEntries> all, Bounds bounds)
+    @Proof(uses = VoteMatchesVotedFor.class)
+    record LeaderHasSentAppendEntries(At<Server> leader, Packets<AppendEntries> all, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -242,8 +243,8 @@ interface RaftLemmas {
     }
 
     /// The term of a stored entry had a leader.
-    @Proof(uses = {LeaderHasAnnounced.class, SentTermHadLeader.class})
-    record StoredTermHadLeader(At<Server> server, Packets<AppendEntries> all, Bounds bounds)
+    @Proof(uses = {LeaderHasSentAppendEntries.class, SentEntryTermHadLeader.class})
+    record LogEntryTermHadLeader(At<Server> server, Packets<AppendEntries> all, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -254,8 +255,8 @@ interface RaftLemmas {
     }
 
     /// The term of a sent entry had a leader.
-    @Proof(uses = {LeaderHasAnnounced.class, StoredTermHadLeader.class})
-    record SentTermHadLeader(Packet<AppendEntries> sent, Packets<AppendEntries> all)
+    @Proof(uses = {LeaderHasSentAppendEntries.class, LogEntryTermHadLeader.class})
+    record SentEntryTermHadLeader(Packet<AppendEntries> sent, Packets<AppendEntries> all)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -264,7 +265,7 @@ interface RaftLemmas {
     }
 
     /// Two servers do not lead one term.
-    @Proof(followsFrom = {LeaderHasAnnounced.class, ElectionSafety.class})
+    @Proof(followsFrom = {LeaderHasSentAppendEntries.class, ElectionSafety.class})
     record OneLeaderPerTerm(At<Server> one, At<Server> other) implements Invariant {
         @Override
         public boolean holds() {
@@ -277,12 +278,12 @@ interface RaftLemmas {
     /// No log has an entry of a leader's term beyond that leader's log.
     @Proof(
             uses = {
-                LeaderHasSentEntries.class,
+                SentEntryIsInLeaderLog.class,
                 OneLeaderPerTerm.class,
-                ElectedTermIsNew.class,
-                StoredTermHadLeader.class
+                NoAppendsBeforeElection.class,
+                LogEntryTermHadLeader.class
             })
-    record LeaderHasOwnEntries(At<Server> leader, At<Server> other) implements Invariant {
+    record LeaderHasEntriesOfItsTerm(At<Server> leader, At<Server> other) implements Invariant {
         @Override
         public boolean holds() {
             var entries = other.state().log().entries();
@@ -296,12 +297,12 @@ interface RaftLemmas {
     /// No message has an entry of a leader's term beyond that leader's log.
     @Proof(
             uses = {
-                LeaderHasOwnEntries.class,
+                LeaderHasEntriesOfItsTerm.class,
                 OneLeaderPerTerm.class,
-                ElectedTermIsNew.class,
-                SentTermHadLeader.class
+                NoAppendsBeforeElection.class,
+                SentEntryTermHadLeader.class
             })
-    record LeaderHasSentEntries(At<Server> leader, Packet<AppendEntries> sent)
+    record SentEntryIsInLeaderLog(At<Server> leader, Packet<AppendEntries> sent)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -317,10 +318,10 @@ interface RaftLemmas {
     /// An index and a term determine the entry and the preceding term, in a log and a message.
     @Proof(
             uses = {
-                PacketsMatch.class,
-                NeighborsMatch.class,
-                LeaderHasOwnEntries.class,
-                LeaderHasSentEntries.class
+                SentEntriesMatch.class,
+                EntryAndPrevTermMatch.class,
+                LeaderHasEntriesOfItsTerm.class,
+                SentEntryIsInLeaderLog.class
             })
     record LogMatchesPacket(At<Server> server, Packet<AppendEntries> sent) implements Invariant {
         @Override
@@ -337,8 +338,8 @@ interface RaftLemmas {
     }
 
     /// The same holds for two messages.
-    @Proof(uses = {LogMatchesPacket.class, LeaderHasSentEntries.class})
-    record PacketsMatch(Packet<AppendEntries> one, Packet<AppendEntries> other)
+    @Proof(uses = {LogMatchesPacket.class, SentEntryIsInLeaderLog.class})
+    record SentEntriesMatch(Packet<AppendEntries> one, Packet<AppendEntries> other)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -354,8 +355,8 @@ interface RaftLemmas {
     }
 
     /// The same holds for two logs.
-    @Proof(uses = {LogMatchesPacket.class, LeaderHasOwnEntries.class})
-    record NeighborsMatch(At<Server> one, At<Server> other) implements Invariant {
+    @Proof(uses = {LogMatchesPacket.class, LeaderHasEntriesOfItsTerm.class})
+    record EntryAndPrevTermMatch(At<Server> one, At<Server> other) implements Invariant {
         @Override
         public boolean holds() {
             var log = one.state().log();

@@ -95,8 +95,9 @@ interface Replication {
             if (!self.leads()) return skip("is not the leader");
             if (index > self.log().size()) return skip("has no entry at this index");
             if (index <= self.commitIndex()) return skip("the entry is already committed");
-            if (self.log().termAt(index) < self.term())
+            if (self.log().termAt(index) < self.term()) {
                 return skip("the entry is from an older term");
+            }
             int ackCount = in.sources(ack -> ack.term() == self.term()).size();
             if (!Raft.isMajority(ackCount, at)) return skip("no majority stores the entry");
             return replicate(self.with(Server::commitIndex, index), at);

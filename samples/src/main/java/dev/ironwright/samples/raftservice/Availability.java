@@ -16,7 +16,7 @@ interface Availability {
             if (!(state.part() instanceof Leader leader)) return true;
             if (!state.knowsWhatIsCommitted()) return true;
             long confirmedRound =
-                    leader.reachedByMajority(
+                    leader.maxReachedByMajority(
                             state.log().configuration(), leader.round(), Part.Progress::round);
             return leader.reads().stream().allMatch(read -> read.round() > confirmedRound);
         }

@@ -37,8 +37,8 @@ public sealed interface Command {
     record CommandResult(Map<String, String> values, String result) {}
 
     static Command of(String text) {
-        var binary = KeyValueRequest.parse(text);
-        if (binary.isPresent()) return new Binary(binary.get());
+        var binaryRequest = KeyValueRequest.parse(text);
+        if (binaryRequest.isPresent()) return new Binary(binaryRequest.get());
         var transaction = KeyValueTransaction.parse(text);
         if (transaction.isPresent()) return new Transaction(text, transaction.get().writes());
         var words = Splitter.on(' ').limit(3).splitToList(text);

@@ -26,7 +26,7 @@ public record Configuration(long index, Set<HostId> members) {
     }
 
     /// Returns the highest value that a majority of the members has reached.
-    long reachedByMajority(ToLongFunction<HostId> valueOfMember) {
+    long maxReachedByMajority(ToLongFunction<HostId> valueOfMember) {
         List<Long> sortedValues =
                 members.stream().map(valueOfMember::applyAsLong).sorted().toList();
         return sortedValues.get((sortedValues.size() - 1) / 2);

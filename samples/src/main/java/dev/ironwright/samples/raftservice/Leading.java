@@ -56,7 +56,8 @@ final class Leading {
     private static long nextCommitIndex(Server self) {
         var log = self.log();
         long majorityMatchIndex =
-                self.leader().reachedByMajority(log.configuration(), log.last(), Progress::match);
+                self.leader()
+                        .maxReachedByMajority(log.configuration(), log.last(), Progress::match);
         return majorityMatchIndex > self.commitIndex()
                         && log.termAt(majorityMatchIndex) == self.term()
                 ? majorityMatchIndex
@@ -93,7 +94,8 @@ final class Leading {
         // The leader confirms itself without starting the round, which suffices for one voter.
         long leaderRound = parameters.legacy() ? leader.round() : leader.round() + 1;
         long round =
-                leader.reachedByMajority(self.log().configuration(), leaderRound, Progress::round);
+                leader.maxReachedByMajority(
+                        self.log().configuration(), leaderRound, Progress::round);
         var allReplies = new ArrayList<>(replies);
         for (var read : leader.reads()) {
             // A legacy leader without peers replies, but keeps the read pending.

@@ -95,7 +95,7 @@ public record Log(long base, long baseTerm, List<Entry> entries, List<Configurat
     }
 
     /// Raft's consistency check. Compacted entries are committed, so they match the leader's.
-    boolean matchesPrevious(AppendEntries append) {
+    boolean matchesPreviousEntry(AppendEntries append) {
         return append.previous() <= last()
                 && (append.previous() < base || termAt(append.previous()) == append.previousTerm());
     }

@@ -37,9 +37,9 @@ public sealed interface Part {
             implements Part, Copyable<Leader> {
 
         /// Returns the highest value that a majority has reached, using `leaderValue` for the leader.
-        long reachedByMajority(
+        long maxReachedByMajority(
                 Configuration members, long leaderValue, ToLongFunction<Progress> valueOfFollower) {
-            return members.reachedByMajority(host ->
+            return members.maxReachedByMajority(host ->
                     others.containsKey(host)
                             ? valueOfFollower.applyAsLong(progress(host))
                             : leaderValue);

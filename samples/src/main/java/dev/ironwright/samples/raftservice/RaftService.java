@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 @KeyValueService(transactions = true)
 @Replicated(Replacement.class)
 @CompatibleCode(
-        current = "016781952a761aa4",
+        current = "b893e7118f843a5b",
         earlier = {"1447248e3a23c9d8", "57156e0adb0aff9a", "12231cebd0ee7d5e", "4ae87950a12ab2fc"})
 public final class RaftService
         implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Availability, Goals {

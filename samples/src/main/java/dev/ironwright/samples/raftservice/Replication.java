@@ -63,7 +63,7 @@ public interface Replication {
             if (append.term() < self.term()) return stay();
             if (self.isLeaderInTerm(append.term())) return stay();
             var next = self.updateTerm(append.term()).becomeFollower(now, at, parameters);
-            if (!next.log().matchesPrevious(append)) {
+            if (!next.log().matchesPreviousEntry(append)) {
                 long index = next.log().retryIndex(append);
                 // All messages in flight fail alike, and each refusal could cost a snapshot.
                 if (append.term() == self.term() && self.awaitsEntries(index, now)) return stay();

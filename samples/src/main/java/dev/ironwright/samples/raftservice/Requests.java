@@ -77,8 +77,9 @@ public interface Requests {
         private Outcome<Server> changeMembership(
                 Server self, Packet<Request> in, Set<HostId> members, Local at) {
             var latestConfig = self.log().configuration();
-            if (latestConfig.index() > self.commitIndex())
+            if (latestConfig.index() > self.commitIndex()) {
                 return skip("the last membership change is not committed");
+            }
             if (!self.knowsWhatIsCommitted()) return skip("has committed nothing in its term");
             var addedServers = difference(members, latestConfig.members());
             if (!self.leader()

@@ -32,7 +32,7 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
     }
 
     /// The number of sessions that remain after an eviction.
-    static final int SESSIONS = 10_000;
+    static final int RETAINED_SESSIONS = 10_000;
 
     static final Store EMPTY = new Store(0, Map.of(), Map.of());
 
@@ -84,6 +84,6 @@ public record Store(long applied, Map<String, String> values, Map<HostId, Sessio
     }
 
     private static SessionTable<Session> sessionTable(Map<HostId, Session> sessions) {
-        return new SessionTable<>(sessions, Session::number, SESSIONS);
+        return new SessionTable<>(sessions, Session::number, RETAINED_SESSIONS);
     }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
 /// previously accepted value is reported. It then announces the decision to the other servers
 /// and the client. Only servers that know the decision serve reads. Each client writes once and
 /// then reads from the next server. The model is ported from Stateright.
-@CompatibleCode(current = "557931b98b036977", earlier = "dc402c3abd451e7f")
+@CompatibleCode(current = "6456e6629010921e", earlier = "dc402c3abd451e7f")
 public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
 
     /// The register's initial value.
@@ -213,7 +213,9 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
         public Outcome<Server> step(Server self, Packet<Prepare> in, Local at) {
             var ballot = in.message().ballot();
             if (self.decided) return skip("already knows the decision");
-            if (self.ballot.compareTo(ballot) >= 0) return skip("the ballot is not higher");
+            if (self.ballot.compareTo(ballot) >= 0) {
+                return skip("has already seen this ballot or a higher one");
+            }
             return to(self.with(Server::ballot, ballot))
                     .send(in.source(), new Prepared(ballot, self.accepted));
         }
@@ -296,8 +298,9 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Ask() implements Receive<Client, PutOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<PutOk> in, Local at) {
-            if (!self.awaitsReplyTo(in.message().request()))
+            if (!self.awaitsReplyTo(in.message().request())) {
                 return skip("is not awaiting this reply");
+            }
             int request = 2 * self.number;
             return to(new Client(self.number, Optional.of(request)))
                     .send(serverFor(self.number + 1, at), new Get(request));
@@ -308,8 +311,9 @@ public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
     public record Finish() implements Receive<Client, GetOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<GetOk> in, Local at) {
-            if (!self.awaitsReplyTo(in.message().request()))
+            if (!self.awaitsReplyTo(in.message().request())) {
                 return skip("is not awaiting this reply");
+            }
             return to(new Client(self.number, Optional.empty()));
         }
     }

@@ -9,8 +9,8 @@ import dev.ironwright.samples.ringelection.RingElection.Node;
 import dev.ironwright.samples.ringelection.RingElection.OneLeader;
 import dev.ironwright.samples.ringelection.RingElection.Status;
 import dev.ironwright.samples.ringelection.RingElection.TheGreatestIsElected;
-import dev.ironwright.samples.ringelection.RingElectionLemmas.CandidacyIsGenuine;
-import dev.ironwright.samples.ringelection.RingElectionLemmas.GreatestIsInFlight;
+import dev.ironwright.samples.ringelection.RingElectionLemmas.CandidateIdBelongsToNode;
+import dev.ironwright.samples.ringelection.RingElectionLemmas.MaxIdIsInFlight;
 import dev.ironwright.samples.ringelection.RingElectionLemmas.NodeKeepsItsName;
 import dev.ironwright.samples.ringelection.RingElectionLemmas.PassedNodesAreLower;
 
@@ -24,7 +24,7 @@ import dev.ironwright.samples.ringelection.RingElectionLemmas.PassedNodesAreLowe
         followsFrom = {NodeKeepsItsName.class, LeaderIsTheGreatest.class})
 @Proof(
         of = TheGreatestIsElected.class,
-        uses = {NodeKeepsItsName.class, CandidacyIsGenuine.class, GreatestIsInFlight.class})
+        uses = {NodeKeepsItsName.class, CandidateIdBelongsToNode.class, MaxIdIsInFlight.class})
 interface RingElectionLemmas {
 
     /// Returns true if `first` comes before `second` on the ring, starting from `origin`.
@@ -57,7 +57,8 @@ interface RingElectionLemmas {
 
     /// For liveness: a candidacy has the name of a node, so none passes the greatest.
     @Proof
-    record CandidacyIsGenuine(Packet<Candidacy> candidacy, Hosts<Node> all) implements Invariant {
+    record CandidateIdBelongsToNode(Packet<Candidacy> candidacy, Hosts<Node> all)
+            implements Invariant {
         @Override
         public boolean holds() {
             return all.states().anyMatch(node -> node.name() == candidacy.message().name());
@@ -65,8 +66,8 @@ interface RingElectionLemmas {
     }
 
     /// For liveness: the highest candidate's identifier is in flight until it is elected.
-    @Proof(uses = {NodeKeepsItsName.class, CandidacyIsGenuine.class})
-    record GreatestIsInFlight(At<Node> node, Hosts<Node> all, Packets<Candidacy> sent)
+    @Proof(uses = {NodeKeepsItsName.class, CandidateIdBelongsToNode.class})
+    record MaxIdIsInFlight(At<Node> node, Hosts<Node> all, Packets<Candidacy> sent)
             implements Invariant {
         @Override
         public boolean holds() {

@@ -12,7 +12,7 @@ import java.util.Optional;
 ///
 /// Servers do not communicate, so a read from one can miss a completed write to another. Each
 /// client writes once and then reads from the next server.
-@CompatibleCode(current = "70775159d0931eaf", earlier = "660eaea94ec2e199")
+@CompatibleCode(current = "411e4e1e993e8d48", earlier = "660eaea94ec2e199")
 public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bounds> {
 
     /// The register's initial value.
@@ -32,7 +32,7 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
     /// @param awaited the pending request; empty when the client is done
     public record Client(int number, Optional<Integer> awaited) {
 
-        boolean awaits(int request) {
+        boolean awaitsReplyTo(int request) {
             return awaited.equals(Optional.of(request));
         }
     }
@@ -131,7 +131,9 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
     public record Ask() implements Receive<Client, PutOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<PutOk> in, Local at) {
-            if (!self.awaits(in.message().request())) return skip("is not awaiting this reply");
+            if (!self.awaitsReplyTo(in.message().request())) {
+                return skip("is not awaiting this reply");
+            }
             int request = 2 * self.number;
             return to(new Client(self.number, Optional.of(request)))
                     .send(serverFor(self.number + 1, at), new Get(request));
@@ -142,7 +144,9 @@ public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bou
     public record Finish() implements Receive<Client, GetOk> {
         @Override
         public Outcome<Client> step(Client self, Packet<GetOk> in, Local at) {
-            if (!self.awaits(in.message().request())) return skip("is not awaiting this reply");
+            if (!self.awaitsReplyTo(in.message().request())) {
+                return skip("is not awaiting this reply");
+            }
             return to(new Client(self.number, Optional.empty()));
         }
     }

@@ -107,10 +107,14 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         @Override
         public Outcome<Ring> step(Ring ring) {
             if (ring.token != 0) return skip("a probe is in progress");
-            if (reason == Reason.NODE_IS_DONE) return skip("a probe needs a black node or token");
-            if (!reason.appliesTo(ring)) return skip("the chosen guard is false");
-            var withWhiteHolder = ring.withNode(0, ring.nodeAt(0).active(), Color.WHITE);
-            return to(new Ring(withWhiteHolder.nodes, ring.nodes.size() - 1, Color.WHITE));
+            if (reason == Reason.NODE_IS_DONE) {
+                return skip("only a black node or token triggers a new probe");
+            }
+            if (!reason.appliesTo(ring)) {
+                return skip("the condition named by the action's reason parameter is false");
+            }
+            var ringAfterWhitening = ring.withNode(0, ring.nodeAt(0).active(), Color.WHITE);
+            return to(new Ring(ringAfterWhitening.nodes, ring.nodes.size() - 1, Color.WHITE));
         }
     }
 
@@ -122,10 +126,12 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
             var self = ring.nodeAt(node);
             if (node == 0) return skip("node 0 only initiates probes");
             if (ring.token != node) return skip("does not have the token");
-            if (!reason.appliesTo(ring)) return skip("the chosen guard is false");
-            var withWhiteHolder = ring.withNode(node, self.active(), Color.WHITE);
+            if (!reason.appliesTo(ring)) {
+                return skip("the condition named by the action's reason parameter is false");
+            }
+            var ringAfterWhitening = ring.withNode(node, self.active(), Color.WHITE);
             var color = self.color() == Color.BLACK ? Color.BLACK : ring.color;
-            return to(new Ring(withWhiteHolder.nodes, node - 1, color));
+            return to(new Ring(ringAfterWhitening.nodes, node - 1, color));
         }
     }
 

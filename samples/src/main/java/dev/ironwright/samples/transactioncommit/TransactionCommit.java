@@ -54,8 +54,9 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
     public record Prepare(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
         public Outcome<Transaction> step(Transaction transaction) {
-            if (transaction.stageOf(manager) != Stage.WORKING)
+            if (transaction.stageOf(manager) != Stage.WORKING) {
                 return skip("is not in state WORKING");
+            }
             return to(new Transaction(replace(transaction.stages, manager, Stage.PREPARED)));
         }
     }
@@ -65,7 +66,7 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         @Override
         public Outcome<Transaction> step(Transaction transaction) {
             if (transaction.stageOf(manager) != Stage.PREPARED) return skip("is not prepared");
-            if (!transaction.canCommit()) return skip("a manager is not prepared");
+            if (!transaction.canCommit()) return skip("another resource manager is not prepared");
             return to(new Transaction(replace(transaction.stages, manager, Stage.COMMITTED)));
         }
     }
@@ -75,10 +76,12 @@ public final class TransactionCommit implements Protocol<TransactionCommit.Bound
         @Override
         public Outcome<Transaction> step(Transaction transaction) {
             var stage = transaction.stageOf(manager);
-            if (stage != Stage.WORKING && stage != Stage.PREPARED)
+            if (stage != Stage.WORKING && stage != Stage.PREPARED) {
                 return skip("has committed or aborted");
-            if (transaction.stages.contains(Stage.COMMITTED))
-                return skip("a manager has committed");
+            }
+            if (transaction.stages.contains(Stage.COMMITTED)) {
+                return skip("a resource manager has committed");
+            }
             return to(new Transaction(replace(transaction.stages, manager, Stage.ABORTED)));
         }
     }

@@ -35,8 +35,9 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
     public record Prepare(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
         public Outcome<Transaction> step(Transaction transaction) {
-            if (transaction.stages.get(manager) != Stage.WORKING)
+            if (transaction.stages.get(manager) != Stage.WORKING) {
                 return skip("is not in state WORKING");
+            }
             return to(new Transaction(replace(transaction.stages, manager, Stage.PREPARED)));
         }
     }
@@ -46,9 +47,12 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
         @Override
         public Outcome<Transaction> step(Transaction transaction) {
             if (transaction.stages.get(manager) != Stage.PREPARED) return skip("is not prepared");
-            if (transaction.stages.contains(Stage.WORKING))
-                return skip("a manager is not prepared");
-            if (transaction.stages.contains(Stage.ABORTED)) return skip("a manager has aborted");
+            if (transaction.stages.contains(Stage.WORKING)) {
+                return skip("another resource manager is not prepared");
+            }
+            if (transaction.stages.contains(Stage.ABORTED)) {
+                return skip("a resource manager has aborted");
+            }
             return to(new Transaction(replace(transaction.stages, manager, Stage.COMMITTED)));
         }
     }
@@ -58,8 +62,9 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
         @Override
         public Outcome<Transaction> step(Transaction transaction) {
             if (transaction.stages.get(manager) == Stage.ABORTED) return skip("has aborted");
-            if (transaction.stages.contains(Stage.COMMITTED))
-                return skip("a manager has committed");
+            if (transaction.stages.contains(Stage.COMMITTED)) {
+                return skip("a resource manager has committed");
+            }
             return to(new Transaction(replace(transaction.stages, manager, Stage.ABORTED)));
         }
     }

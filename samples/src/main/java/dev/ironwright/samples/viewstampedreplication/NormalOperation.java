@@ -28,9 +28,12 @@ interface NormalOperation {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Request> in, Local at) {
             var operation = in.message().operation();
-            if (!bounds.isPrimary(self, at.self())) return skip("is not an active primary");
-            if (self.isInClientTable(operation))
+            if (!bounds.isPrimary(self, at.self())) {
+                return skip("is not a primary in normal status");
+            }
+            if (self.isInClientTable(operation)) {
                 return skip("has seen this request, or a later one");
+            }
             var next = self.appendToLog(operation);
             return to(next).broadcast(
                             at.peers(),
@@ -45,8 +48,9 @@ interface NormalOperation {
             var prepare = in.message();
             if (!self.isNormal()) return skip("is not in normal status");
             if (prepare.view() != self.view()) return skip("is in another view");
-            if (prepare.requiredOpNumber() > self.opNumber())
+            if (prepare.requiredOpNumber() > self.opNumber()) {
                 return skip("lacks earlier operations");
+            }
             if (prepare.opNumber() <= self.opNumber()) {
                 return to(self).send(in.source(), new PrepareOk(self.view(), self.opNumber()));
             }
@@ -60,7 +64,9 @@ interface NormalOperation {
     record CommitNext(Bounds bounds) implements ReadInbox<Replica, PrepareOk> {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<PrepareOk> in, Local at) {
-            if (!bounds.isPrimary(self, at.self())) return skip("is not an active primary");
+            if (!bounds.isPrimary(self, at.self())) {
+                return skip("is not a primary in normal status");
+            }
             if (self.commit() == self.opNumber()) return skip("has executed its whole log");
             int next = self.commit() + 1;
             var backups = in.sources(ok -> ok.view() == self.view() && ok.opNumber() >= next);
@@ -80,8 +86,9 @@ interface NormalOperation {
             if (!self.isNormal()) return skip("is not in normal status");
             if (commit.view() != self.view()) return skip("is in another view");
             if (commit.commit() <= self.commit()) return skip("has executed this operation");
-            if (commit.requiredOpNumber() > self.opNumber())
+            if (commit.requiredOpNumber() > self.opNumber()) {
                 return skip("lacks committed operations");
+            }
             return to(self.commitUpTo(commit.commit()));
         }
     }

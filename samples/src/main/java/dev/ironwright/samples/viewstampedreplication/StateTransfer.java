@@ -22,8 +22,9 @@ interface StateTransfer {
             if (message.view() > self.view()) {
                 return to(self).send(in.source(), new GetState(message.view(), self.commit()));
             }
-            if (message.requiredOpNumber() <= self.opNumber())
+            if (message.requiredOpNumber() <= self.opNumber()) {
                 return skip("is not missing any operation");
+            }
             return to(self).send(in.source(), new GetState(self.view(), self.opNumber()));
         }
     }
@@ -35,7 +36,9 @@ interface StateTransfer {
             var request = in.message();
             if (!self.isNormal()) return skip("is not in normal status");
             if (request.view() != self.view()) return skip("is in another view");
-            if (request.after() >= self.opNumber()) return skip("has no later operations");
+            if (request.after() >= self.opNumber()) {
+                return skip("has no operations after the requested op-number");
+            }
             var logSuffix = List.copyOf(self.log().subList(request.after(), self.opNumber()));
             return to(self).send(
                             in.source(),
@@ -52,7 +55,9 @@ interface StateTransfer {
             if (!self.isNormal()) return skip("is not in normal status");
             if (state.view() < self.view()) return skip("is in a later view");
             int keptLogLength = state.view() == self.view() ? self.opNumber() : self.commit();
-            if (state.after() != keptLogLength) return skip("the entries do not follow its log");
+            if (state.after() != keptLogLength) {
+                return skip("the received entries would leave a gap or an overlap in its log");
+            }
             var log = concat(self.log().subList(0, keptLogLength), state.rest());
             return to(self.enterView(state.view(), log, state.commit()));
         }

@@ -20,7 +20,7 @@ interface ViewChanges {
         public Outcome<Replica> step(Replica self, Local at) {
             if (self.isRecovering()) return skip("is recovering");
             if (bounds.isPrimary(self, at.self())) return skip("is the primary itself");
-            if (self.view() == bounds.lastView()) return skip("is in the last view");
+            if (self.view() == bounds.lastView()) return skip("has reached the view number limit");
             int next = self.view() + 1;
             return to(self.startViewChange(next)).broadcast(at.peers(), new StartViewChange(next));
         }
@@ -57,8 +57,9 @@ interface ViewChanges {
         @Override
         public Outcome<Replica> step(Replica self, Inbox<DoViewChange> in, Local at) {
             if (self.status() != Status.VIEW_CHANGE) return skip("is not changing views");
-            if (!bounds.primary(self.view()).equals(at.self()))
+            if (!bounds.primary(self.view()).equals(at.self())) {
                 return skip("is not the new primary");
+            }
             var doViewChanges =
                     in.stream().filter(it -> it.message().view() == self.view()).toList();
             var quorums = quorums(doViewChanges, bounds.f() + 1);
@@ -72,14 +73,14 @@ interface ViewChanges {
         }
 
         private static Replica startView(Replica self, List<DoViewChange> quorum) {
-            var withLatestLog =
+            var latestLogMessage =
                     quorum.stream()
                             .max(
                                     Comparator.comparingInt(DoViewChange::lastNormal)
                                             .thenComparingInt(it -> it.log().size()))
                             .orElseThrow();
             int commit = quorum.stream().mapToInt(DoViewChange::commit).max().orElseThrow();
-            return self.enterView(self.view(), withLatestLog.log(), commit);
+            return self.enterView(self.view(), latestLogMessage.log(), commit);
         }
 
         private static Outcome.Move<Replica> announceView(Replica self, Replica next, Local at) {
@@ -96,7 +97,7 @@ interface ViewChanges {
         private static List<List<DoViewChange>> quorums(
                 List<Packet<DoViewChange>> doViewChanges, int size) {
             if (size == 0) return List.of(List.of());
-            var selections = new ArrayList<List<DoViewChange>>();
+            var combinations = new ArrayList<List<DoViewChange>>();
             for (int i = 0; i < doViewChanges.size(); i++) {
                 var first = doViewChanges.get(i);
                 var remainingPackets =
@@ -104,10 +105,10 @@ interface ViewChanges {
                                 doViewChanges.subList(i + 1, doViewChanges.size()),
                                 it -> !it.source().equals(first.source()));
                 for (var rest : quorums(remainingPackets, size - 1)) {
-                    selections.add(append(rest, first.message()));
+                    combinations.add(append(rest, first.message()));
                 }
             }
-            return selections;
+            return combinations;
         }
     }
 

@@ -97,7 +97,7 @@ class ByteLimitsTest {
         }
         assertEquals(
                 Set.of(3L, 4L, 5L, 6L),
-                learner.limitBytesBefore(6, LIMIT).unexecutedLearnerState().keySet());
-        assertEquals(learner, learner.limitBytesBefore(0, LIMIT));
+                learner.evictSlotsOverByteLimit(6, LIMIT).unexecutedLearnerState().keySet());
+        assertEquals(learner, learner.evictSlotsOverByteLimit(0, LIMIT));
     }
 }

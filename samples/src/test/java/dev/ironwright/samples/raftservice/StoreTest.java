@@ -22,10 +22,10 @@ class StoreTest {
     @Test
     void retryFromAnEvictedSessionIsRejectedButANewRequestIsExecuted() {
         var store = Store.EMPTY.applyEntry(put(0, 1, "of an earlier release"));
-        for (int i = 1; i <= 4 * Store.SESSIONS; i++) {
+        for (int i = 1; i <= 4 * Store.RETAINED_SESSIONS; i++) {
             store = store.applyEntry(put(i, FIRST + i, "v" + i));
             assertEquals("v" + i, store.values().get("k"));
-            assertTrue(store.sessions().size() <= 3 * Store.SESSIONS);
+            assertTrue(store.sessions().size() <= 3 * Store.RETAINED_SESSIONS);
         }
         assertEquals(store.values(), store.applyEntry(put(0, 1, "again")).values());
         assertEquals(store.values(), store.applyEntry(put(1, FIRST + 1, "again")).values());

@@ -19,7 +19,7 @@ import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 /// leads from its slot's state to the next. By [IronRslLemmas.Agreement], there is such a sequence.
 /// A replica that has completed n slots then has state n, even if it got there by a state transfer.
 @ProofOnly
-interface OneMachineLemmas {
+interface StateMachineLemmas {
 
     /// The sequence of states. It is opaque, so the proof covers every sequence. This one, in which
     /// each slot has the first client's next request, serves `check --lemmas`.
@@ -49,7 +49,7 @@ interface OneMachineLemmas {
 
     /// The batch that a replica is about to execute is the one that the single machine executes.
     @Proof(followsFrom = DecidedOperationWasChosen.class)
-    record DecisionIsOneMachines(At<Replica> replica, Packets<Message2b> votes, Bounds bounds)
+    record DecisionMatchesStateMachine(At<Replica> replica, Packets<Message2b> votes, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -64,8 +64,8 @@ interface OneMachineLemmas {
 
     /// Every replica, and every state transfer, has the application state of a single machine that has
     /// executed the chosen batches up to the same slot.
-    @Proof(uses = DecisionIsOneMachines.class)
-    record StatesAreOneMachines(
+    @Proof(uses = DecisionMatchesStateMachine.class)
+    record AppStatesMatchStateMachine(
             Hosts<Replica> replicas,
             Packets<AppStateSupply> transfers,
             Packets<Message2b> votes,
