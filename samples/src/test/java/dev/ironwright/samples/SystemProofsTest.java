@@ -25,7 +25,7 @@ class SystemProofsTest {
             multi-paxos, Agreement OneValuePerBallot ChosenSurvives Validity VotesAreProposed LearnedIsChosen KeepsItsPromise PromiseIsTruthful NoGapIsLeft
             raft,        ElectionSafety LogMatching OneVotePerTerm LeaderAppendOnly LogWithinTerm
             pbft,        Agreement
-            kv-core,     NoKeyIsLost OneOwner OneCarrier OwnerHasTheValue RefinesOneMap
+            kv-core,     NoKeyIsLost OneOwner OneDelegationPerKey OwnerMatchesSpec RefinesOneMap
             iron-rsl,    Agreement DecidedOperationWasChosen AppStatesMatchStateMachine
             """;
 

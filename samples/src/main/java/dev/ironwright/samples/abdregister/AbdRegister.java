@@ -18,7 +18,7 @@ import java.util.Set;
 /// timestamp at a majority. A reader writes its result back to a majority before returning;
 /// otherwise a later read could return an older value. Each client performs one operation, and
 /// values are identified by their timestamps.
-@CompatibleCode(current = "c42e9121653322e2", earlier = "e3afffc0ae1b6816")
+@CompatibleCode(current = "35ddacc7c1c4514b", earlier = "e3afffc0ae1b6816")
 public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
 
     private static final String UNWRITTEN = "unwritten";
@@ -226,7 +226,9 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
     public record AnswerQuery() implements Receive<Replica, Query> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<Query> in, Local at) {
-            if (self.queried.contains(in.source())) return skip("already answered the client");
+            if (self.queried.contains(in.source())) {
+                return skip("has already replied to this client");
+            }
             return to(self.with(Replica::queried, plus(self.queried, in.source())))
                     .send(in.source(), new Answer(self.stamp));
         }
@@ -268,7 +270,7 @@ public final class AbdRegister implements Protocol<AbdRegister.Bounds> {
             if (purpose == Purpose.WRITE && clientKind != Kind.WRITER) {
                 return skip("the Put message is not from a writer");
             }
-            if (self.stored.contains(in.source())) return skip("already stored this value");
+            if (self.stored.contains(in.source())) return skip("has already stored this value");
             var maxStamp = self.stamp.max(in.message().stamp());
             return to(new Replica(maxStamp, self.queried, plus(self.stored, in.source())))
                     .send(in.source(), new Stored());

@@ -136,7 +136,9 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
             if (!self.coordinates()) return skip("is not coordinating a write");
             if (self.writeEpoch != view.epoch) return skip("must replay its write");
             var followers = minus(view.alive, at.self());
-            if (!self.acks.containsAll(followers)) return skip("lacks an acknowledgement");
+            if (!self.acks.containsAll(followers)) {
+                return skip("not all live followers have sent an ACK");
+            }
             return to(self.with(Node::mode, Mode.VALID)).broadcast(followers, new Val(self.stamp));
         }
     }

@@ -62,9 +62,9 @@ interface Pictures {
         @Override
         public Shape shape() {
             var router = caller.state().router();
-            var activity = router.target().map(it -> "awaits " + it).orElse("locates the owner");
+            var statusLabel = router.target().map(it -> "awaits " + it).orElse("locates the owner");
             return column(
-                    router.pending().isPresent() ? box(activity) : text("idle"),
+                    router.pending().isPresent() ? box(statusLabel) : text("idle"),
                     caller.state()
                             .unreachable()
                             .map(it -> text("cannot reach " + it))

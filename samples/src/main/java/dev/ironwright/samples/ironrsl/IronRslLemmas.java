@@ -46,7 +46,7 @@ import java.util.stream.Stream;
         of = Messages2aFromSameBallotAndOperationMatch.class,
         uses = {
             IronRslLemmas.ProposerOwnsItsBallot.class,
-            IronRslLemmas.ProposerIsPastProposedSlot.class
+            IronRslLemmas.ProposedSlotPrecedesNextSlot.class
         })
 @Proof(
         of = Message2bImplicationsForAcceptorState.class,
@@ -137,7 +137,7 @@ interface IronRslLemmas {
 
     /// The owner of a ballot knows the slots for which it has proposed.
     @Proof(uses = ProposerOwnsItsBallot.class)
-    record ProposerIsPastProposedSlot(Packet<Message2a> sent, Hosts<Replica> replicas)
+    record ProposedSlotPrecedesNextSlot(Packet<Message2a> sent, Hosts<Replica> replicas)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -331,7 +331,7 @@ interface IronRslLemmas {
     @Proof(
             followsFrom = {
                 ProposalIsSafe.class,
-                ProposerIsPastProposedSlot.class,
+                ProposedSlotPrecedesNextSlot.class,
                 Message2bHasCorresponding2aMessage.class
             })
     record LaterProposalsMatchChosen(

@@ -73,7 +73,7 @@ public record Proposer(
     }
 
     /// Drops the sequence numbers of requests that the application state deduplicates.
-    Proposer dropAnsweredSeqnos(Application.State app, RequestBatch executedBatch) {
+    Proposer pruneExecutedSeqnos(Application.State app, RequestBatch executedBatch) {
         return with(
                 Proposer::highestSeqnoRequestedByClientThisView,
                 unansweredSeqnos(app, executedBatch));

@@ -73,7 +73,7 @@ public record Replica(
     Replica applyExecutedBatch(Executor.Executed execution) {
         var app = execution.executor().app();
         return with(Replica::executor, execution.executor())
-                .with(Replica::proposer, proposer.dropAnsweredSeqnos(app, execution.batch()))
+                .with(Replica::proposer, proposer.pruneExecutedSeqnos(app, execution.batch()))
                 .withElection(election().reflectExecutedRequestBatch(execution.batch()))
                 .with(Replica::learner, learner.forgetDecision(executor.opsComplete()));
     }

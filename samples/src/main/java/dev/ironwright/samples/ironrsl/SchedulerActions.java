@@ -105,7 +105,7 @@ public interface SchedulerActions {
                 }
                 return propose(self, proposer.nominateNewValue(batch, clock, parameters), batch, c);
             }
-            if (!proposer.needsTimer()) return skip("no batch is due");
+            if (!proposer.needsTimer()) return skip("no request batch is ready");
             return to(self.with(Replica::proposer, proposer.startBatchTimer(clock, parameters)));
         }
 
@@ -217,7 +217,7 @@ public interface SchedulerActions {
                 return skip("no request is pending");
             }
             if (parameters.catchesUp() && parameters.catchesUpQuietly() && self.isBehindTheLog()) {
-                return skip("is catching up");
+                return skip("needs a state transfer first");
             }
             return election.requestsReceivedPrevEpochs().isEmpty()
                     ? to(self.withElection(election.resetEpoch(clock, parameters)))

@@ -146,10 +146,10 @@ public interface VoteInvariants {
             return before.equals(after)
                     || before.entrySet().stream()
                             .allMatch(it ->
-                                    keepsValueInBallot(it.getValue(), after.get(it.getKey())));
+                                    sameBallotHasSameValue(it.getValue(), after.get(it.getKey())));
         }
 
-        private static boolean keepsValueInBallot(Vote before, @Nullable Vote after) {
+        private static boolean sameBallotHasSameValue(Vote before, @Nullable Vote after) {
             return after == null
                     || !before.maxValueBal().equals(after.maxValueBal())
                     || before.maxVal().equals(after.maxVal());

@@ -231,7 +231,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
     }
 
     /// A key in an unreceived delegation has no owner.
-    public record CarriedIsUnowned(int key, Packet<Delegate> packet, Hosts<Host> hosts)
+    public record KeyInFlightHasNoOwner(int key, Packet<Delegate> packet, Hosts<Host> hosts)
             implements Invariant {
         @Override
         public boolean holds() {
@@ -241,7 +241,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
     }
 
     /// No key is in two unreceived delegations.
-    public record OneCarrier(
+    public record OneDelegationPerKey(
             int key, Packet<Delegate> one, Packet<Delegate> other, Hosts<Host> hosts)
             implements Invariant {
         @Override
@@ -287,7 +287,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
     }
 
     /// An unreceived delegation has the values in the one map.
-    public record CarrierHasTheValue(
+    public record DelegationMatchesSpec(
             int key, Packet<Delegate> packet, Hosts<Host> hosts, MapSpec.State all)
             implements Invariant {
         @Override
@@ -298,7 +298,7 @@ public final class KvCore implements Protocol<KvCore.Bounds> {
     }
 
     /// A read at the owner returns the value in the one map.
-    public record OwnerHasTheValue(int key, At<Host> host, MapSpec.State all) implements Invariant {
+    public record OwnerMatchesSpec(int key, At<Host> host, MapSpec.State all) implements Invariant {
         @Override
         public boolean holds() {
             return !owns(host, key)

@@ -9,14 +9,14 @@ import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Proof;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.samples.kvcore.KvCore.Ack;
-import dev.ironwright.samples.kvcore.KvCore.CarriedIsUnowned;
-import dev.ironwright.samples.kvcore.KvCore.CarrierHasTheValue;
 import dev.ironwright.samples.kvcore.KvCore.Delegate;
+import dev.ironwright.samples.kvcore.KvCore.DelegationMatchesSpec;
 import dev.ironwright.samples.kvcore.KvCore.Host;
+import dev.ironwright.samples.kvcore.KvCore.KeyInFlightHasNoOwner;
 import dev.ironwright.samples.kvcore.KvCore.NoKeyIsLost;
-import dev.ironwright.samples.kvcore.KvCore.OneCarrier;
+import dev.ironwright.samples.kvcore.KvCore.OneDelegationPerKey;
 import dev.ironwright.samples.kvcore.KvCore.OneOwner;
-import dev.ironwright.samples.kvcore.KvCore.OwnerHasTheValue;
+import dev.ironwright.samples.kvcore.KvCore.OwnerMatchesSpec;
 import dev.ironwright.samples.kvcore.KvCore.RefinesOneMap;
 import dev.ironwright.samples.kvcore.KvCore.UnreceivedIsKept;
 
@@ -29,16 +29,16 @@ import dev.ironwright.samples.kvcore.KvCore.UnreceivedIsKept;
 @Proof(
         of = NoKeyIsLost.class,
         uses = {KvCoreLemmas.ReceivedWasSent.class, KvCoreLemmas.SeqnosAreUnique.class})
-@Proof(of = OneOwner.class, uses = CarriedIsUnowned.class)
+@Proof(of = OneOwner.class, uses = KeyInFlightHasNoOwner.class)
 @Proof(
-        of = CarriedIsUnowned.class,
+        of = KeyInFlightHasNoOwner.class,
         uses = {
             OneOwner.class,
             KvCoreLemmas.OneSeqnoPerKeyInFlight.class,
             KvCoreLemmas.UnackedWasSent.class
         })
 @Proof(
-        of = OneCarrier.class,
+        of = OneDelegationPerKey.class,
         followsFrom = {
             KvCoreLemmas.OneSeqnoPerKeyInFlight.class,
             KvCoreLemmas.SeqnosAreUnique.class
@@ -47,17 +47,21 @@ import dev.ironwright.samples.kvcore.KvCore.UnreceivedIsKept;
         of = UnreceivedIsKept.class,
         uses = {KvCoreLemmas.AckedWasReceived.class, KvCoreLemmas.UnackedWasSent.class})
 @Proof(
-        of = OwnerHasTheValue.class,
+        of = OwnerMatchesSpec.class,
         uses = {
             OneOwner.class,
-            CarriedIsUnowned.class,
-            CarrierHasTheValue.class,
+            KeyInFlightHasNoOwner.class,
+            DelegationMatchesSpec.class,
             KvCoreLemmas.StoresOnlyOwnedKeys.class,
             KvCoreLemmas.DelegatedKeysAreInRange.class
         })
 @Proof(
-        of = CarrierHasTheValue.class,
-        uses = {CarriedIsUnowned.class, OwnerHasTheValue.class, KvCoreLemmas.UnackedWasSent.class})
+        of = DelegationMatchesSpec.class,
+        uses = {
+            KeyInFlightHasNoOwner.class,
+            OwnerMatchesSpec.class,
+            KvCoreLemmas.UnackedWasSent.class
+        })
 interface KvCoreLemmas {
 
     private static boolean sameChannelAndSeqno(Packet<Delegate> one, Packet<Delegate> other) {
@@ -118,7 +122,7 @@ interface KvCoreLemmas {
     }
 
     /// The unreceived delegations of a key have one number.
-    @Proof(uses = {CarriedIsUnowned.class, UnackedWasSent.class})
+    @Proof(uses = {KeyInFlightHasNoOwner.class, UnackedWasSent.class})
     record OneSeqnoPerKeyInFlight(
             int key, Packet<Delegate> one, Packet<Delegate> other, Hosts<Host> hosts)
             implements Invariant {

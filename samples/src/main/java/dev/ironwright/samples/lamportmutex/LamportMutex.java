@@ -11,7 +11,7 @@ import java.util.List;
 ///
 /// A process broadcasts a timestamped request. It enters the critical section when all others
 /// have acknowledged the request and it knows of no earlier one.
-@CompatibleCode(current = "93bf36cc37b3b8db", earlier = "705a5c240b3b4f61")
+@CompatibleCode(current = "0f746169282a0e13", earlier = "705a5c240b3b4f61")
 public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
 
     /// The bounds of the search.
@@ -106,7 +106,7 @@ public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
         @Override
         public Outcome<Node> step(Node self, Local at) {
             if (self.critical) return skip("is in the critical section");
-            if (self.acknowledged.contains(false)) return skip("waits for acknowledgements");
+            if (self.acknowledged.contains(false)) return skip("is waiting for acknowledgements");
             if (!self.hasOldestRequest(at.index())) return skip("another request is older");
             return to(self.with(Node::critical, true));
         }

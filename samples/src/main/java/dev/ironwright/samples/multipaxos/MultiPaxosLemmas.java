@@ -46,7 +46,7 @@ import java.util.stream.IntStream;
         of = OneValuePerBallot.class,
         uses = {
             MultiPaxosLemmas.LeaderOwnsItsBallot.class,
-            MultiPaxosLemmas.LeaderIsPastProposedSlot.class
+            MultiPaxosLemmas.ProposedSlotPrecedesNextSlot.class
         })
 @Proof(of = Validity.class, uses = MultiPaxosLemmas.MergedVotesWereProposed.class)
 @Proof(
@@ -123,7 +123,7 @@ interface MultiPaxosLemmas {
 
     /// The owner of a ballot knows the slots for which it has proposed.
     @Proof(uses = LeaderOwnsItsBallot.class)
-    record LeaderIsPastProposedSlot(Packet<Accept> proposal, At<Leader> leader, Bounds bounds)
+    record ProposedSlotPrecedesNextSlot(Packet<Accept> proposal, At<Leader> leader, Bounds bounds)
             implements Invariant {
         @Override
         public boolean holds() {

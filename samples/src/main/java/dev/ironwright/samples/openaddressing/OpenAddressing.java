@@ -142,7 +142,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
             return switch (self.place) {
                 case READING_COUNT -> to(self.goTo(Place.LOOKING, memory.count, home));
                 case READING_COUNT_AGAIN -> to(self.goTo(Place.LOOKING_AGAIN, memory.count, home));
-                default -> skip("its next step is not to read the table size");
+                default -> skip("is not at the step that reads the table size");
             };
         }
     }
@@ -152,7 +152,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.LOOKING) {
-                return skip("its next step is not to probe without the lock");
+                return skip("is not at the lock-free probing step");
             }
             int probedKey = memory.keyAt(self.slot);
             if (probedKey == self.key) return to(self.advanceToNextKey(bounds.keys()));
@@ -166,7 +166,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.LOCKING) {
-                return skip("its next step is not to acquire the lock");
+                return skip("is not at the step that acquires the lock");
             }
             if (memory.locked) return skip("another thread holds the lock");
             return to(self.goTo(Place.READING_COUNT_AGAIN))
@@ -179,7 +179,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.LOOKING_AGAIN) {
-                return skip("its next step is not to probe under the lock");
+                return skip("is not at the step that probes under the lock");
             }
             int probedKey = memory.keyAt(self.slot);
             if (probedKey == self.key) return to(self.goTo(Place.UNLOCKING));
@@ -200,7 +200,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.MAKING_WAY) {
-                return skip("its next step is not to shift a key for an insertion");
+                return skip("is not at the step that shifts a key");
             }
             int free = self.free - 1;
             var next = free == self.slot ? Place.PUTTING : Place.MAKING_WAY;
@@ -215,7 +215,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (!self.place.isResizing() || self.carried != 0) {
-                return skip("its next step is not to remove a key for rehashing");
+                return skip("is not at the step that removes a key for rehashing");
             }
             if (self.place == Place.GATHERING && self.slot < 0) {
                 return to(self.withRehashState(Place.SPREADING, self.free, 0, 0));
@@ -251,7 +251,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.PUTTING) {
-                return skip("its next step is not to write its key to the table");
+                return skip("is not at the insert step");
             }
             return to(self.added()).write(memory.withKeyAt(self.slot, self.key));
         }
@@ -262,7 +262,7 @@ public final class OpenAddressing implements Protocol<OpenAddressing.Bounds> {
         @Override
         public Outcome<Adder> step(Adder self, Memory memory, Local at) {
             if (self.place != Place.UNLOCKING) {
-                return skip("its next step is not to release the lock");
+                return skip("is not at the unlock step");
             }
             return to(self.advanceToNextKey(bounds.keys()))
                     .write(memory.with(Memory::locked, false));

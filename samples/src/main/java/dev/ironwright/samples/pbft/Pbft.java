@@ -192,7 +192,7 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
         public Outcome<Replica> step(Replica self, Inbox<PbftMessage> in, Local at) {
             if (bounds.isFaulty(at.self())) return skip("is Byzantine");
             if (self.view != view) return skip("is in another view");
-            if (self.accepted.isPresent()) return skip("has accepted a proposal");
+            if (self.accepted.isPresent()) return skip("has already accepted a proposal");
             var proposers = in.sources(it -> it instanceof Endorsement);
             if (proposers.stream().noneMatch(it -> bounds.isPrimary(it, view))) {
                 return skip("the primary has not proposed this value");
@@ -222,7 +222,9 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
                 return skip("has not accepted this value");
             }
             if (viewOf(self.prepared) == view) return skip("is already prepared in this view");
-            if (!isQuorum(in.sources(_ -> true), at, bounds)) return skip("no quorum has accepted");
+            if (!isQuorum(in.sources(_ -> true), at, bounds)) {
+                return skip("has no quorum of Prepare messages");
+            }
             return to(self.with(Replica::prepared, Optional.of(proposal)))
                     .broadcast(at.peers(), new Commit(proposal));
         }
@@ -243,7 +245,9 @@ public final class Pbft implements Protocol<Pbft.Bounds>, Byzantine, PbftPicture
             if (self.decided.isPresent()) return skip("has already decided");
             if (self.view != view) return skip("is in another view");
             if (!self.prepared.equals(Optional.of(proposal))) return skip("is not prepared");
-            if (!isQuorum(in.sources(_ -> true), at, bounds)) return skip("no quorum is prepared");
+            if (!isQuorum(in.sources(_ -> true), at, bounds)) {
+                return skip("has no quorum of Commit messages");
+            }
             return to(self.with(Replica::decided, Optional.of(proposal)));
         }
     }

@@ -71,7 +71,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
             if (self.place != Place.RAISING_FLAG) {
-                return skip("its next step is not to raise its flag");
+                return skip("is not at the step that raises its flag");
             }
             return to(new Contender(Place.LETTING_THE_OTHER_GO))
                     .write(memory.with(Memory::flags, replace(memory.flags, at.index(), true)));
@@ -83,7 +83,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
             if (self.place != Place.LETTING_THE_OTHER_GO) {
-                return skip("its next step is not to give the turn to the other process");
+                return skip("is not at the step that sets turn");
             }
             return to(new Contender(Place.WAITING))
                     .write(memory.with(Memory::turn, at.next().index()));
@@ -118,7 +118,7 @@ public final class Peterson implements Protocol<Peterson.Bounds> {
         @Override
         public Outcome<Contender> step(Contender self, Memory memory, Local at) {
             if (self.place != Place.LOWERING_FLAG) {
-                return skip("its next step is not to lower its flag");
+                return skip("is not at the step that lowers its flag");
             }
             return to(new Contender(Place.RESTING))
                     .write(memory.with(Memory::flags, replace(memory.flags, at.index(), false)));

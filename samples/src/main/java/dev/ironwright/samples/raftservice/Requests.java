@@ -100,7 +100,7 @@ public interface Requests {
         public Outcome<Client> step(Client self, Local at) {
             if (self.waits()) return skip("is waiting for a reply");
             var requests = bounds.requests(at.index());
-            if (self.number() == requests.size()) return skip("has no request left");
+            if (self.number() == requests.size()) return skip("has sent all its requests");
             return to(new Client(self.number() + 1, true))
                     .broadcast(
                             at.hosts(Server.class),

@@ -83,7 +83,7 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
     public record BeginWrite(Bounds bounds) implements HostSharedAction<Writer, Ring> {
         @Override
         public Outcome<Writer> step(Writer self, Ring ring, Local at) {
-            if (self.writes > 0) return skip("is writing");
+            if (self.writes > 0) return skip("is already writing");
             int next = ring.claimed + 1;
             if (next > bounds.numbers()) return skip("all sequence numbers are claimed");
             if (Collections.min(ring.read) + bounds.size() < next) return skip("the ring is full");
@@ -104,9 +104,11 @@ public final class RingBuffer implements Protocol<RingBuffer.Bounds> {
     public record BeginRead() implements HostSharedAction<Reader, Ring> {
         @Override
         public Outcome<Reader> step(Reader self, Ring ring, Local at) {
-            if (self.reads > 0) return skip("is reading");
+            if (self.reads > 0) return skip("is already reading");
             int next = ring.read.get(at.index()) + 1;
-            if (ring.places.get(ring.slot(next)) != next) return skip("next slot is unpublished");
+            if (ring.places.get(ring.slot(next)) != next) {
+                return skip("the next slot is not published yet");
+            }
             return to(new Reader(next));
         }
     }

@@ -61,7 +61,9 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
     public record Abort(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
         public Outcome<Transaction> step(Transaction transaction) {
-            if (transaction.stages.get(manager) == Stage.ABORTED) return skip("has aborted");
+            if (transaction.stages.get(manager) == Stage.ABORTED) {
+                return skip("has already aborted");
+            }
             if (transaction.stages.contains(Stage.COMMITTED)) {
                 return skip("a resource manager has committed");
             }

@@ -13,7 +13,7 @@ import java.util.Set;
 /// transaction manager commits once all have prepared, and may abort at any earlier time. As in
 /// Lamport's TwoPhase specification, the decision is broadcast atomically and hosts do not
 /// crash.
-@CompatibleCode(current = "43cb6e6d076b60e6", earlier = "a60a6e3c889f0f91")
+@CompatibleCode(current = "baf55762326d6bf4", earlier = "a60a6e3c889f0f91")
 public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
 
     /// The number of resource managers.
@@ -127,7 +127,9 @@ public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
         public Outcome<TransactionManager> step(TransactionManager self, Local at) {
             if (self.decision != Decision.NONE) return skip("has already decided");
             var managers = at.hosts(ResourceManager.class);
-            if (self.prepared.size() < managers.size()) return skip("lacks a Prepared message");
+            if (self.prepared.size() < managers.size()) {
+                return skip("not all resource managers have sent Prepared");
+            }
             return to(self.with(TransactionManager::decision, Decision.COMMIT))
                     .broadcast(managers, new Commit());
         }

@@ -15,7 +15,7 @@ interface NormalOperation {
             if (in.message().operation().request() != self.request()) {
                 return skip("is not waiting for this reply");
             }
-            if (self.request() == bounds.requests()) return skip("has no request left");
+            if (self.request() == bounds.requests()) return skip("has sent all its requests");
             int next = self.request() + 1;
             return to(new Client(next))
                     .broadcast(
@@ -49,7 +49,7 @@ interface NormalOperation {
             if (!self.isNormal()) return skip("is not in normal status");
             if (prepare.view() != self.view()) return skip("is in another view");
             if (prepare.requiredOpNumber() > self.opNumber()) {
-                return skip("lacks earlier operations");
+                return skip("is missing earlier operations");
             }
             if (prepare.opNumber() <= self.opNumber()) {
                 return to(self).send(in.source(), new PrepareOk(self.view(), self.opNumber()));
@@ -87,7 +87,7 @@ interface NormalOperation {
             if (commit.view() != self.view()) return skip("is in another view");
             if (commit.commit() <= self.commit()) return skip("has executed this operation");
             if (commit.requiredOpNumber() > self.opNumber()) {
-                return skip("lacks committed operations");
+                return skip("is missing some committed operations");
             }
             return to(self.commitUpTo(commit.commit()));
         }

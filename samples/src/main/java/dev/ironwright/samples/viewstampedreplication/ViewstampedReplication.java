@@ -8,7 +8,7 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.Request;
 /// Based on Liskov and Cowling's "Viewstamped Replication Revisited" (2012). A crashed replica
 /// restores its state from the others. Hosts count quorums directly in their inboxes, so the
 /// counts are not part of their state.
-@CompatibleCode(current = "0ad489c23e7ef21b", earlier = "90d1f80f36b0784c")
+@CompatibleCode(current = "123223828384333f", earlier = "90d1f80f36b0784c")
 public final class ViewstampedReplication
         implements Protocol<Bounds>,
                 NormalOperation,
