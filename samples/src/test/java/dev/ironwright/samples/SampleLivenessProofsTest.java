@@ -42,7 +42,7 @@ class SampleLivenessProofsTest {
     /// Claims that are added to the lock.
     private static final String LOCK_CLAIMS =
             """
-            @When("reachesEveryHost") record ReachesEveryHost(At<Host> host) implements dev.ironwright.protocols.Eventually {
+            @When("lockVisitsEveryHost") record ReachesEveryHost(At<Host> host) implements dev.ironwright.protocols.Eventually {
                 public boolean holds() { return host.state().epoch() > 0; }
             }
             @When("fair") record HoldsAgain(At<Host> host) implements dev.ironwright.protocols.AlwaysEventually {

@@ -302,9 +302,9 @@ class SamplesGenerationTest {
             textBlock =
                     """
                     paxos            | promised = ballot;       | // forgotten            | GivePromise
-                    paxos            | newest = newer;    | newest = vote;          | HearPromise
+                    paxos            | newest = newestVote;     | newest = vote;          | HearPromise
                     two-phase-commit | stage = Stage.PREPARED;  | stage = Stage.ABORTED;  | Prepare
-                    paxos-votes      | answer -> answer.ballot() == ballot | answer -> true | Phase2a
+                    paxos-votes      | promise -> promise.ballot() == ballot | promise -> true | Phase2a
                     register-paxos   | out.send(in.source(), new Accepted(vote.ballot())); | ; | Vouch
                     """)
     void transitionComparisonDetectsABrokenGeneratedMethod(

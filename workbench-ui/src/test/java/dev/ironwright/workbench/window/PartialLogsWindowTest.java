@@ -72,7 +72,12 @@ class PartialLogsWindowTest {
     @Test
     void inconclusiveResultIsNotShownAsAFailure() throws IOException {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
-            follow(window, "lock", "host0", "", "{'action':'Grant'}\n{'action':'Accept'}\n");
+            follow(
+                    window,
+                    "lock",
+                    "host0",
+                    "'hosts':3",
+                    "{'action':'Grant'}\n{'action':'Accept'}\n");
             awaitResult(window);
             window.screenshot("89-cluster-inconclusive-dark");
             assertTrue(window.shows(".cluster-caution"));
