@@ -34,40 +34,36 @@ public final class TransactionCommitSpec implements Specification<TransactionCom
     /// A working resource manager prepares to commit.
     public record Prepare(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
-        public Outcome<Transaction> step(Transaction transaction) {
-            if (transaction.stages.get(manager) != Stage.WORKING) {
-                return skip("is not in state WORKING");
-            }
-            return to(new Transaction(replace(transaction.stages, manager, Stage.PREPARED)));
+        public Outcome<Transaction> step(Transaction state) {
+            if (state.stages.get(manager) != Stage.WORKING) return skip("is not in state WORKING");
+            return to(new Transaction(replace(state.stages, manager, Stage.PREPARED)));
         }
     }
 
     /// A resource manager commits, when all have at least prepared.
     public record Commit(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
-        public Outcome<Transaction> step(Transaction transaction) {
-            if (transaction.stages.get(manager) != Stage.PREPARED) return skip("is not prepared");
-            if (transaction.stages.contains(Stage.WORKING)) {
+        public Outcome<Transaction> step(Transaction state) {
+            if (state.stages.get(manager) != Stage.PREPARED) return skip("is not prepared");
+            if (state.stages.contains(Stage.WORKING)) {
                 return skip("another resource manager is not prepared");
             }
-            if (transaction.stages.contains(Stage.ABORTED)) {
+            if (state.stages.contains(Stage.ABORTED)) {
                 return skip("a resource manager has aborted");
             }
-            return to(new Transaction(replace(transaction.stages, manager, Stage.COMMITTED)));
+            return to(new Transaction(replace(state.stages, manager, Stage.COMMITTED)));
         }
     }
 
     /// A resource manager aborts, provided that none has committed.
     public record Abort(@In("managers") int manager) implements SharedAction<Transaction> {
         @Override
-        public Outcome<Transaction> step(Transaction transaction) {
-            if (transaction.stages.get(manager) == Stage.ABORTED) {
-                return skip("has already aborted");
-            }
-            if (transaction.stages.contains(Stage.COMMITTED)) {
+        public Outcome<Transaction> step(Transaction state) {
+            if (state.stages.get(manager) == Stage.ABORTED) return skip("has already aborted");
+            if (state.stages.contains(Stage.COMMITTED)) {
                 return skip("a resource manager has committed");
             }
-            return to(new Transaction(replace(transaction.stages, manager, Stage.ABORTED)));
+            return to(new Transaction(replace(state.stages, manager, Stage.ABORTED)));
         }
     }
 
