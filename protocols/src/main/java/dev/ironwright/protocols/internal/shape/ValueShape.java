@@ -63,6 +63,16 @@ public enum ValueShape {
                 }
             };
 
+    private static final ClassValue<Boolean> KEEPS_TYPE =
+            new ClassValue<>() {
+                @Override
+                protected Boolean computeValue(Class<?> type) {
+                    return PCollection.class.isAssignableFrom(type)
+                            || PMap.class.isAssignableFrom(type)
+                            || !ImmutableTypes.isThirdParty(type);
+                }
+            };
+
     private static final ImmutableMap<Class<?>, ValueShape> BY_SUPERTYPE =
             ImmutableMap.of(
                     Record.class,
@@ -90,9 +100,7 @@ public enum ValueShape {
 
     /// Returns false for a container of an unknown library, which is rebuilt as one of the JDK.
     public static boolean keepsType(Object container) {
-        return container instanceof PCollection<?>
-                || container instanceof PMap<?, ?>
-                || !ImmutableTypes.isThirdParty(container.getClass());
+        return KEEPS_TYPE.get(container.getClass());
     }
 
     /// Returns the comparator that a sorted container reports, and null for any other value.
