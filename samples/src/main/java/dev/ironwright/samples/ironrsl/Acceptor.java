@@ -40,12 +40,14 @@ public record Acceptor(
     /// Phase 2b: a vote beyond the end of the log moves the log's beginning.
     Acceptor castVote(Message2a proposal, int maxLogLength) {
         long opn = proposal.opn();
-        long point = Math.max(logTruncationPoint, opn - maxLogLength + 1);
+        long truncationPoint = Math.max(logTruncationPoint, opn - maxLogLength + 1);
         var next = Persistent.copyOf(votes);
         if (logTruncationPoint <= opn) {
             next = next.plus(opn, new Vote(proposal.bal(), proposal.val()));
         }
-        return withPromise(proposal.bal()).with(Acceptor::votes, next).removeVotesBefore(point);
+        return withPromise(proposal.bal())
+                .with(Acceptor::votes, next)
+                .removeVotesBefore(truncationPoint);
     }
 
     /// Returns whether the log has room for a batch in slot `opn`. Later slots do not count,

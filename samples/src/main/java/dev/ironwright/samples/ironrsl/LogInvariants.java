@@ -52,8 +52,8 @@ public interface LogInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            long point = acceptor.state().acceptor().logTruncationPoint();
-            return quorumHasReached(point, replicas, bounds);
+            long truncationPoint = acceptor.state().acceptor().logTruncationPoint();
+            return quorumHasReached(truncationPoint, replicas, bounds);
         }
     }
 
@@ -63,8 +63,8 @@ public interface LogInvariants {
             implements Invariant {
         @Override
         public boolean holds() {
-            long point = promise.message().logTruncationPoint();
-            return quorumHasReached(point, replicas, bounds);
+            long truncationPoint = promise.message().logTruncationPoint();
+            return quorumHasReached(truncationPoint, replicas, bounds);
         }
     }
 
@@ -83,9 +83,11 @@ public interface LogInvariants {
             At<Replica> acceptor, Hosts<Replica> replicas, Bounds bounds) implements Invariant {
         @Override
         public boolean holds() {
-            long point = acceptor.state().acceptor().logTruncationPoint();
+            long truncationPoint = acceptor.state().acceptor().logTruncationPoint();
             long laggingCount =
-                    replicas.states().filter(it -> it.executor().opsComplete() < point).count();
+                    replicas.states()
+                            .filter(it -> it.executor().opsComplete() < truncationPoint)
+                            .count();
             return laggingCount < bounds.quorum();
         }
     }

@@ -155,7 +155,7 @@ public record Proposer(
     boolean isBatchDue(long clock, Parameters parameters) {
         return requestQueue.size() >= parameters.maxBatchSize()
                 || !requestQueue.isEmpty()
-                        && incompleteBatchTimer.filter(when -> clock >= when).isPresent();
+                        && incompleteBatchTimer.filter(deadline -> clock >= deadline).isPresent();
     }
 
     /// True when requests wait for a full batch, and the batch timer is not running.

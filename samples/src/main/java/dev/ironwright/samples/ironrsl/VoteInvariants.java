@@ -125,7 +125,7 @@ public interface VoteInvariants {
 
         private boolean storesVoteOrNewer(Message2b sentVote) {
             return voteOf(sender, sentVote.opn())
-                    .filter(kept -> isAtLeastAsRecent(kept, sentVote))
+                    .filter(storedVote -> isAtLeastAsRecent(storedVote, sentVote))
                     .isPresent();
         }
 

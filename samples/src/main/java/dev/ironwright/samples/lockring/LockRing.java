@@ -133,7 +133,7 @@ public final class LockRing implements Protocol<LockRing.Bounds> {
         @Override
         public boolean holds() {
             return host.state().locks().stream()
-                    .allMatch(tenure -> !tenure.held() || tenure.epoch() == bounds.epochs());
+                    .allMatch(lock -> !lock.held() || lock.epoch() == bounds.epochs());
         }
     }
 }

@@ -377,7 +377,7 @@ public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
         @Override
         public boolean holds() {
             int last = proposal.message().ballot() - bounds.proposers();
-            return votes.cast().stream().anyMatch(cast -> cast.vote().ballot() == last);
+            return votes.cast().stream().anyMatch(castVote -> castVote.vote().ballot() == last);
         }
     }
 

@@ -80,9 +80,10 @@ interface PaxosLemmas {
     private static boolean reportsLatestVote(
             Optional<Vote> reported, HostId acceptor, int ballot, Votes votes) {
         return votes.cast().stream()
-                .filter(cast -> cast.acceptor().equals(acceptor) && cast.vote().ballot() < ballot)
-                .allMatch(cast ->
-                        reported.stream().anyMatch(it -> it.ballot() >= cast.vote().ballot()));
+                .filter(castVote ->
+                        castVote.acceptor().equals(acceptor) && castVote.vote().ballot() < ballot)
+                .allMatch(castVote ->
+                        reported.stream().anyMatch(it -> it.ballot() >= castVote.vote().ballot()));
     }
 
     private static boolean ownsBallot(HostId proposer, int ballot, Bounds bounds) {
@@ -96,10 +97,12 @@ interface PaxosLemmas {
                         .filter(it ->
                                 it.state().promised() <= ballot
                                         || votes.cast().stream()
-                                                .anyMatch(cast ->
-                                                        cast.acceptor().equals(it.id())
-                                                                && cast.vote().ballot() == ballot
-                                                                && cast.vote().value() != value))
+                                                .anyMatch(castVote ->
+                                                        castVote.acceptor().equals(it.id())
+                                                                && castVote.vote().ballot()
+                                                                        == ballot
+                                                                && castVote.vote().value()
+                                                                        != value))
                         .count()
                 < votes.majority();
     }
@@ -156,7 +159,8 @@ interface PaxosLemmas {
     record VoteWasProposed(Votes votes, Packets<Accept> proposals) implements Invariant {
         @Override
         public boolean holds() {
-            return votes.cast().stream().allMatch(cast -> wasProposed(cast.vote(), proposals));
+            return votes.cast().stream()
+                    .allMatch(castVote -> wasProposed(castVote.vote(), proposals));
         }
     }
 
@@ -166,7 +170,8 @@ interface PaxosLemmas {
         @Override
         public boolean holds() {
             var values = new ConsensusSpec.Bounds(bounds.proposers(), bounds.learners()).values();
-            return votes.cast().stream().allMatch(cast -> values.contains(cast.vote().value()));
+            return votes.cast().stream()
+                    .allMatch(castVote -> values.contains(castVote.vote().value()));
         }
     }
 
@@ -191,10 +196,10 @@ interface PaxosLemmas {
                                     vote.ballot() <= acceptor.state().promised()
                                             && votes.cast().contains(new Cast(acceptor.id(), vote)))
                     && votes.cast().stream()
-                            .allMatch(cast ->
-                                    !cast.acceptor().equals(acceptor.id())
+                            .allMatch(castVote ->
+                                    !castVote.acceptor().equals(acceptor.id())
                                             || storedVote.isPresent()
-                                                    && cast.vote().ballot()
+                                                    && castVote.vote().ballot()
                                                             <= storedVote.get().ballot());
         }
     }
@@ -303,12 +308,13 @@ interface PaxosLemmas {
             return self.voters().stream()
                     .allMatch(voter ->
                             votes.cast().stream()
-                                    .anyMatch(cast ->
-                                            cast.acceptor().equals(voter)
-                                                    && cast.vote().ballot() == self.ballot()
+                                    .anyMatch(castVote ->
+                                            castVote.acceptor().equals(voter)
+                                                    && castVote.vote().ballot() == self.ballot()
                                                     && self.learned().stream()
                                                             .allMatch(
-                                                                    cast.vote().value()::equals)));
+                                                                    castVote.vote().value()
+                                                                            ::equals)));
         }
     }
 }

@@ -92,8 +92,8 @@ public interface Elections {
             var next = self.updateTerm(request.term());
             if (next.votedFor().isPresent()) return to(next);
             if (next.log().isNewerThan(request.lastIndex(), request.lastTerm())) return to(next);
-            long alarm = now + parameters.staggeredTimeout(at);
-            return to(next.voteFor(in.source()).with(Server::alarm, alarm))
+            long deadline = now + parameters.staggeredTimeout(at);
+            return to(next.voteFor(in.source()).with(Server::alarm, deadline))
                     .send(in.source(), new VoteGranted(next.term()));
         }
     }

@@ -69,7 +69,9 @@ interface NormalOperation {
             }
             if (self.commit() == self.opNumber()) return skip("has executed its whole log");
             int next = self.commit() + 1;
-            var backups = in.sources(ok -> ok.view() == self.view() && ok.opNumber() >= next);
+            var backups =
+                    in.sources(prepareOk ->
+                            prepareOk.view() == self.view() && prepareOk.opNumber() >= next);
             if (backups.size() < bounds.f()) return skip("too few backups have the operation");
             var operation = self.operation(next);
             return to(self.commitUpTo(next))

@@ -110,16 +110,17 @@ interface Safety {
         @Override
         public Optional<Packet<PrepareOk>> witness(Iterable<Packet<PrepareOk>> prepareOks) {
             return StreamSupport.stream(prepareOks.spliterator(), false)
-                    .filter(ok -> ok.message().view() <= reply.message().view())
-                    .filter(ok ->
-                            countPreparedBackups(ok.message().view(), prepareOks) >= bounds.f())
+                    .filter(prepareOk -> prepareOk.message().view() <= reply.message().view())
+                    .filter(prepareOk ->
+                            countPreparedBackups(prepareOk.message().view(), prepareOks)
+                                    >= bounds.f())
                     .findFirst();
         }
 
         private long countPreparedBackups(int view, Iterable<Packet<PrepareOk>> prepareOks) {
             return StreamSupport.stream(prepareOks.spliterator(), false)
-                    .filter(ok -> ok.message().view() == view)
-                    .filter(ok -> ok.message().opNumber() >= reply.message().result())
+                    .filter(prepareOk -> prepareOk.message().view() == view)
+                    .filter(prepareOk -> prepareOk.message().opNumber() >= reply.message().result())
                     .map(Packet::source)
                     .distinct()
                     .count();
