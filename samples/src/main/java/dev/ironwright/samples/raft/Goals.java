@@ -32,10 +32,10 @@ interface Goals {
 
     /// An entry that a leader had appended is not in its log any more: a newer leader replaced it.
     @When("canOverwriteEntries")
-    record EntryIsOverwritten(At<Server> server, Packet<AppendEntries> sent) implements Reachable {
+    record EntryIsOverwritten(At<Server> server, Packet<AppendEntries> said) implements Reachable {
         @Override
         public boolean holds() {
-            return sent.source().equals(server.id()) && !server.state().hasEntryOf(sent.message());
+            return said.source().equals(server.id()) && !server.state().hasEntryOf(said.message());
         }
     }
 
@@ -53,17 +53,17 @@ interface Goals {
     /// that it led and keeps its vote for itself.
     @When("canContestElection")
     record RestartedServerIsAsked(
-            At<Server> server, Packet<AppendEntries> sent, Packet<RequestVote> request)
+            At<Server> server, Packet<AppendEntries> said, Packet<RequestVote> asked)
             implements Reachable {
         @Override
         public boolean holds() {
             int term = server.state().term();
             return !server.state().leads()
-                    && server.state().commitIndex() < sent.message().commitIndex()
-                    && sent.source().equals(server.id())
-                    && sent.message().term() == term
-                    && request.destination().equals(server.id())
-                    && request.message().term() == term;
+                    && server.state().commitIndex() < said.message().commitIndex()
+                    && said.source().equals(server.id())
+                    && said.message().term() == term
+                    && asked.destination().equals(server.id())
+                    && asked.message().term() == term;
         }
     }
 }

@@ -10,11 +10,11 @@ import dev.ironwright.samples.raft.RaftMessage.VoteGranted;
 interface Safety {
 
     /// Each term has at most one leader: no other server sends AppendEntries in that term.
-    record ElectionSafety(At<Server> leader, Packet<AppendEntries> sent) implements Invariant {
+    record ElectionSafety(At<Server> leader, Packet<AppendEntries> said) implements Invariant {
         @Override
         public boolean holds() {
-            return sent.source().equals(leader.id())
-                    || !leader.state().isLeaderInTerm(sent.message().term());
+            return said.source().equals(leader.id())
+                    || !leader.state().isLeaderInTerm(said.message().term());
         }
     }
 
@@ -43,21 +43,21 @@ interface Safety {
     }
 
     /// An entry committed in a term is in the log of every leader of a later term.
-    record LeaderCompleteness(At<Server> leader, Packet<AppendEntries> sent) implements Invariant {
+    record LeaderCompleteness(At<Server> leader, Packet<AppendEntries> said) implements Invariant {
         @Override
         public boolean holds() {
             return !leader.state().leads()
-                    || leader.state().term() <= sent.message().term()
-                    || leader.state().hasCommittedEntryOf(sent.message());
+                    || leader.state().term() <= said.message().term()
+                    || leader.state().hasCommittedEntryOf(said.message());
         }
     }
 
     /// Up to its commit index, a server's log matches the entries that leaders committed.
-    record StateMachineSafety(At<Server> server, Packet<AppendEntries> sent) implements Invariant {
+    record StateMachineSafety(At<Server> server, Packet<AppendEntries> said) implements Invariant {
         @Override
         public boolean holds() {
-            return server.state().commitIndex() <= sent.message().previous()
-                    || server.state().hasCommittedEntryOf(sent.message());
+            return server.state().commitIndex() <= said.message().previous()
+                    || server.state().hasCommittedEntryOf(said.message());
         }
     }
 

@@ -12,11 +12,11 @@ import java.util.Map;
 public interface Safety {
 
     /// Each term has at most one leader.
-    record ElectionSafety(At<Server> leader, Packet<FromLeader> sent) implements Invariant {
+    record ElectionSafety(At<Server> leader, Packet<FromLeader> said) implements Invariant {
         @Override
         public boolean holds() {
-            return sent.source().equals(leader.id())
-                    || !leader.state().isLeaderInTerm(sent.message().term());
+            return said.source().equals(leader.id())
+                    || !leader.state().isLeaderInTerm(said.message().term());
         }
     }
 
