@@ -38,14 +38,14 @@ interface HostActions {
         }
 
         private Outcome<Host> handleLocate(Host host, HostId client, Locate locate, Local at) {
-            var resendMove =
+            var resend =
                     to(host).sendAll(
                                     host.sd().ackState(client).unAcked().stream()
                                             .filter(reply -> LargeReplies.isLarge(reply.m()))
                                             .map(reply -> new Outcome.Send(client, reply))
                                             .toList());
-            if (!host.owns(at.self(), locate.key())) return resendMove;
-            return resendMove.send(client, new Located(locate.round(), host.delegationMap()));
+            if (!host.owns(at.self(), locate.key())) return resend;
+            return resend.send(client, new Located(locate.round(), host.delegationMap()));
         }
 
         private Outcome<Host> receive(Host host, Packet<SingleMessage> in) {
