@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.invariants.report.CallFormatter;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
@@ -153,11 +154,10 @@ final class ExploreStatusView extends HBox {
                 .filter(_ -> !isPresenting())
                 .flatMap(location -> {
                     var session = location.session();
+                    var states = TextFormat.formatCount(session.tree().nodeCount(), "state");
                     var text =
-                            "Your previous exploration is still available: %s, %,d states."
-                                    .formatted(
-                                            session.configuredModel().name(),
-                                            session.tree().nodeCount());
+                            "Your previous exploration is still available: %s, %s."
+                                    .formatted(session.configuredModel().name(), states);
                     return information(
                             Feather.LAYERS,
                             text,
