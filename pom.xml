@@ -485,6 +485,8 @@
       <id>lint</id>
       <properties>
         <lint.phase>validate</lint.phase>
+        <!-- Further options for Error Prone. -->
+        <lint.options />
         <!-- A dead reference would otherwise fail only the release build. -->
         <lint.javadoc>-Xdoclint:reference/protected</lint.javadoc>
         <errorprone>
@@ -492,7 +494,7 @@
           -Xep:CheckReturnValue:ERROR -Xep:FutureReturnValueIgnored:ERROR
           -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:DefaultCharset:ERROR
           -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:ERROR
-          -Xep:OperatorPrecedence:OFF
+          -Xep:OperatorPrecedence:OFF ${lint.options}
         </errorprone>
         <errorprone.main>
           ${errorprone} -Xep:NullAway:ERROR

@@ -16,6 +16,8 @@
   <description>The command line of Ironwright</description>
 
   <properties>
+    <!-- The other files that the tests read; see config/test-inputs. -->
+    <tests.inputs>.</tests.inputs>
     <!-- No library: it is released as a package, see ./ironwright package. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

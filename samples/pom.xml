@@ -15,6 +15,11 @@
   <name>Ironwright samples</name>
   <description>Distributed protocols to learn from, with seeded bugs</description>
 
+  <properties>
+    <!-- The other files that the tests read; see config/test-inputs. -->
+    <tests.inputs>docs/language* course samples</tests.inputs>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ironwright</groupId>

@@ -16,6 +16,8 @@
   <description>The desktop window of Ironwright</description>
 
   <properties>
+    <!-- The other files that the tests read; see config/test-inputs. -->
+    <tests.inputs>docs course samples :!*/src/test/*</tests.inputs>
     <!-- No library: it is released as a package, see ./ironwright package. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -32,6 +32,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 25, cache: maven}
+      - run: sudo apt-get update && sudo apt-get install -y cvc5
       - run: ./mvnw -B -ntp -Pcluster -Dtests.excluded=long,stress -Dtests.seed="$TESTS_SEED" verify
   stress:
     runs-on: ubuntu-latest

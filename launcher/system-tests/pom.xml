@@ -16,6 +16,8 @@
   <description>Tests that start servers, processes or builds</description>
 
   <properties>
+    <!-- The other files that the tests read; see config/test-inputs. -->
+    <tests.inputs>. :!*/src/test/*</tests.inputs>
     <!-- Many tests wait for other processes. -->
     <tests.forks>1.5C</tests.forks>
     <!-- Window tests run on the headless platform, as in workbench-ui. -->

@@ -16,6 +16,8 @@
   <description>Seeds and temporary folders for the tests of all modules</description>
 
   <properties>
+    <!-- The other files that the tests read; see config/test-inputs. -->
+    <tests.inputs>config .ci</tests.inputs>
     <!-- Not released. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -11,14 +11,15 @@ import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.QuickSeeds;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.Collections;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.LongStream;
 
 /// Compares the checker with the reference explorer on random protocols.
 class RandomAgreementTest {
@@ -27,24 +28,44 @@ class RandomAgreementTest {
 
     /// These seeds were selected for a count of 800 to 2,000 states in the reference explorer. Only
     /// about one seed in fifty qualifies, so selecting them on every run would take too long.
+    private static LongStream largeSeeds(Network network) {
+        return Sweeps.fixed(
+                switch (network) {
+                    case UNORDERED_DUPLICATING ->
+                            "8 57 100 115 138 159 335 569 576 581 619 662 687 711 832 879 1019 1075"
+                                + " 1094 1135 1197 1237 1309 1364 1381";
+                    case UNORDERED ->
+                            "35 61 100 112 214 346 425 702 715 720 728 770 795 844 846 919 970 992"
+                                + " 1220 1237 1241 1381 1399 1433 1472";
+                    case UNORDERED_LOSSY ->
+                            "68 92 100 191 216 273 346 362 374 388 400 581 662 695 759 790 795 879"
+                                + " 883 970 1030 1144 1198 1282 1297";
+                    case ORDERED ->
+                            "51 95 116 182 255 263 284 309 331 453 542 572 602 662 695 707 957 1135"
+                                + " 1205 1228 1262 1312 1364 1365 1421";
+                    case ORDERED_LOSSY ->
+                            "51 96 112 367 517 542 591 618 662 720 728 844 902 1030 1048 1059 1186"
+                                + " 1276 1297 1314 1484 1525 1552 1571 1587";
+                });
+    }
+
     @Tag("integration")
-    @ParameterizedTest(name = "{0}")
-    @CsvSource({
-        "UNORDERED_DUPLICATING, 8 57 100 115 138 159 335 569 576 581 619 662 687 711 832 879 1019"
-                + " 1075 1094 1135 1197 1237 1309 1364 1381",
-        "UNORDERED, 35 61 100 112 214 346 425 702 715 720 728 770 795 844 846 919 970 992 1220 1237"
-                + " 1241 1381 1399 1433 1472",
-        "UNORDERED_LOSSY, 68 92 100 191 216 273 346 362 374 388 400 581 662 695 759 790 795 879 883"
-                + " 970 1030 1144 1198 1282 1297",
-        "ORDERED, 51 95 116 182 255 263 284 309 331 453 542 572 602 662 695 707 957 1135 1205 1228"
-                + " 1262 1312 1364 1365 1421",
-        "ORDERED_LOSSY, 51 96 112 367 517 542 591 618 662 720 728 844 902 1030 1048 1059 1186 1276"
-                + " 1297 1314 1484 1525 1552 1571 1587",
-    })
-    void checkerMatchesReferenceExplorerOnLargeStateSpaces(Network network, String seeds) {
+    @ParameterizedTest
+    @EnumSource
+    void checkerMatchesReferenceExplorerOnRotatingLargeStateSpaces(Network network) {
+        Sweeps.inParallel(
+                Seeds.rotating(largeSeeds(network), 5),
+                network,
+                (it, seed) -> assertTrue(assertAgreement(it, seed).distinct() >= 800));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource
+    void checkerMatchesReferenceExplorerOnLargeStateSpaces(Network network) {
         var counts = new ConcurrentLinkedQueue<Long>();
         Sweeps.inParallel(
-                Sweeps.fixed(seeds),
+                largeSeeds(network),
                 network,
                 (it, seed) -> counts.add(assertAgreement(it, seed).distinct()));
         assertEquals(SEEDS, counts.size());

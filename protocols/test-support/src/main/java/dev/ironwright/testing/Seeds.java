@@ -1,6 +1,8 @@
 package dev.ironwright.testing;
 
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// Seeds for randomized tests. Every seed is offset by a base, which is 0 unless the system
 /// property `tests.seed` sets it.
@@ -37,5 +39,19 @@ public final class Seeds {
     /// Returns a generator that starts from the seed with the given index.
     public static Random random(long seedIndex) {
         return new Random(of(seedIndex));
+    }
+
+    /// Returns every `period`-th seed. The environment variable `TESTS_ROTATION`, which is the
+    /// build number, selects the first, so that `period` consecutive builds use all seeds.
+    public static LongStream rotating(LongStream seeds, int period) {
+        var build = System.getenv().getOrDefault("TESTS_ROTATION", "0");
+        return rotating(seeds, period, Integer.parseInt(build));
+    }
+
+    static LongStream rotating(LongStream seeds, int period, int build) {
+        var all = seeds.toArray();
+        return IntStream.range(0, all.length)
+                .filter(i -> i % period == Math.floorMod(build, period))
+                .mapToLong(i -> all[i]);
     }
 }

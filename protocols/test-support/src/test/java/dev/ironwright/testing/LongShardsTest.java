@@ -9,8 +9,6 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,15 +17,15 @@ import java.util.List;
 /// Tests `config/long-tests` in a project with three long test classes.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class LongShardsTest {
-    private static final String TIMES = "500 9 p.LargeTest\n100 1 p.MediumTest\n5 2 p.SmallTest\n";
+    private static final String TIMES =
+            "500 9 p.LargeTest a\n100 1 p.MediumTest a a/b\n5 2 p.SmallTest a\n";
 
     @TempDir private Path root;
+    private ScriptProject project;
 
     @BeforeEach
-    void createProject() throws IOException {
-        Files.copy(
-                Path.of("../../config/long-tests"),
-                Files.createDirectory(root.resolve("config")).resolve("long-tests"));
+    void createProject() throws Exception {
+        project = ScriptProject.create(root, "config/long-tests");
         Files.createDirectories(root.resolve("a/b/src/test"));
         var tests = Files.createDirectories(root.resolve("a/src/test/java/p"));
         for (var name : List.of("Large", "Medium", "Small")) {
@@ -57,16 +55,25 @@ class LongShardsTest {
         assertTrue(output.contains("p.DeletedTest has no long tests"), output);
     }
 
+    @Test
+    void changesSelectTheClassesThatTestThem() throws Exception {
+        project.write("config/long-test-times.txt", TIMES);
+        project.run(
+                0,
+                "git add . && git -c user.name=a -c user.email=a@b -c commit.gpgSign=false commit"
+                    + " -m a");
+        var list = "config/long-tests --list --since HEAD 1 240";
+        project.write("README.md", "");
+        assertEquals("1 2/3 p.LargeTest", project.run(0, list));
+        project.write("a/b/src/main/java/p/New.java", "");
+        assertEquals("0 1/1 p.MediumTest", project.run(0, list));
+        project.run(0, "echo >>a/src/test/java/p/SmallTest.java");
+        assertEquals("0 1/1 p.MediumTest,p.SmallTest", project.run(0, list));
+        assertTrue(project.run(0, list.replace("HEAD", "HEAD~9")).endsWith("1 2/3 p.LargeTest"));
+    }
+
     private String listShard(String times, int build, int expectedStatus) throws Exception {
-        Files.writeString(root.resolve("config/long-test-times.txt"), times);
-        var process =
-                new ProcessBuilder(
-                                "sh", "config/long-tests", "--list", Integer.toString(build), "240")
-                        .directory(root.toFile())
-                        .redirectErrorStream(true)
-                        .start();
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(expectedStatus, process.waitFor(), output);
-        return output.strip();
+        project.write("config/long-test-times.txt", times);
+        return project.run(expectedStatus, "config/long-tests --list " + build + " 240");
     }
 }

@@ -13,7 +13,10 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 class SeedsTest {
     private final int originalBase = Seeds.baseSeed();
@@ -69,5 +72,18 @@ class SeedsTest {
         assertEquals(
                 "Failing.fails failed with -Dtests.seed=1000",
                 printed.toString(StandardCharsets.UTF_8).strip());
+    }
+
+    @Test
+    void consecutiveBuildsUseEachRotatingSeedOnce() {
+        var seedsByBuild =
+                IntStream.range(100, 103)
+                        .mapToObj(build ->
+                                Seeds.rotating(LongStream.range(10, 17), 3, build)
+                                        .boxed()
+                                        .toList());
+        assertEquals(
+                List.of(List.of(11L, 14L), List.of(12L, 15L), List.of(10L, 13L, 16L)),
+                seedsByBuild.toList());
     }
 }
