@@ -61,7 +61,7 @@ class LongShardsTest {
         project.run(
                 0,
                 "git add . && git -c user.name=a -c user.email=a@b -c commit.gpgSign=false commit"
-                    + " -m a");
+                        + " -m a");
         var list = "config/long-tests --list --since HEAD 1 240";
         project.write("README.md", "");
         assertEquals("1 2/3 p.LargeTest", project.run(0, list));

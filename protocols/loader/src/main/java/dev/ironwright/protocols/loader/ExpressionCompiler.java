@@ -7,6 +7,7 @@ import com.github.javaparser.ast.Node;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.internal.lint.ImpureCallCheck;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.loader.internal.source.CompilerChecks;
 import dev.ironwright.protocols.loader.internal.source.DeclaredType;
 import dev.ironwright.protocols.loader.internal.source.ParsedFile;
 import dev.ironwright.protocols.loader.internal.source.TypeNameResolver;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 import javax.tools.Diagnostic;
@@ -31,7 +33,7 @@ record ExpressionCompiler(
 
     private static final String WRAPPER_CLASS_NAME = "Expression__";
 
-    private static final List<String> JAVAC_OPTIONS = List.of("-proc:none", "-nowarn");
+    private static final List<String> JAVAC_OPTIONS = List.of("-proc:none", "-Xmaxwarns", "10000");
 
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
 
@@ -56,6 +58,7 @@ record ExpressionCompiler(
             var result = compile(file);
             if (result.succeeded()) {
                 rejectImpureCalls(file, sourcePrefix.length());
+                rejectWarnings(result, file, sourcePrefix.length(), rewrittenExpression.length());
                 return expressionClass(result.classes());
             }
             var error = firstError(result.messages());
@@ -118,6 +121,20 @@ record ExpressionCompiler(
         classPath.addAll(extraClassPath);
         return new MemoryCompiler(JAVAC_OPTIONS, classPath, MemoryCompiler.Names.ANY)
                 .compile(allSources);
+    }
+
+    /// Throws a [LoadException] if [CompilerChecks] warns of the expression, whose value would
+    /// then be misleading.
+    private static void rejectWarnings(
+            MemoryCompiler.Result result, SourceFile file, int offset, int length) {
+        for (var message : result.messages()) {
+            if (CompilerChecks.WARNING_CODE.equals(message.getCode())
+                    && MemoryCompiler.sourceFileOf(message.getSource()).equals(Optional.of(file))
+                    && message.getPosition() >= offset
+                    && message.getPosition() < offset + length) {
+                throw new LoadException(messageOf(message));
+            }
+        }
     }
 
     /// Throws a [LoadException] if the expression uses a clock, randomness, threads or I/O.

@@ -1,7 +1,7 @@
 package dev.ironwright.protocols.loader;
 
 import dev.ironwright.protocols.internal.FileNames;
-import dev.ironwright.protocols.loader.internal.source.CopyArgumentCheck;
+import dev.ironwright.protocols.loader.internal.source.CompilerChecks;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -95,7 +95,7 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
             var task =
                     newCompilationTask(
                             sources, sourcesToCompile, fileManager, diagnostics, compilerOutput);
-            CopyArgumentCheck.addTo(task);
+            CompilerChecks.addTo(task);
             boolean succeeded = task.call();
             return new Result(
                     succeeded,

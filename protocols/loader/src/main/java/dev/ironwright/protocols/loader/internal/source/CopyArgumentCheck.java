@@ -7,8 +7,6 @@ import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.util.JavacTask;
-import com.sun.source.util.TaskEvent;
-import com.sun.source.util.TaskListener;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
@@ -26,35 +24,19 @@ import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.tools.Diagnostic;
-import javax.tools.JavaCompiler;
 
 /// Reports invalid arguments of [Copyable#with] as compiler errors. By itself, javac accepts any
 /// value, because it infers a common supertype of the value and the component.
-public final class CopyArgumentCheck implements TaskListener {
+final class CopyArgumentCheck {
 
     private final JavacTask task;
 
-    private CopyArgumentCheck(JavacTask task) {
+    CopyArgumentCheck(JavacTask task) {
         this.task = task;
     }
 
-    /// Adds the check to a task of javac. Callers need no class of the compiler's own API, and so
-    /// can be loaded by a runtime that lacks it.
-    public static void addTo(JavaCompiler.CompilationTask task) {
-        var javacTask = (JavacTask) task;
-        javacTask.addTaskListener(new CopyArgumentCheck(javacTask));
-    }
-
-    @Override
-    public void finished(TaskEvent event) {
-        if (event.getKind() != TaskEvent.Kind.ANALYZE || event.getTypeElement() == null) {
-            return;
-        }
+    void scan(TreePath classPath) {
         var trees = Trees.instance(task);
-        var classPath = trees.getPath(event.getTypeElement());
-        if (classPath == null) {
-            return;
-        }
         new TreePathScanner<@Nullable Void, @Nullable Void>() {
             @Override
             public @Nullable Void visitMethodInvocation(
