@@ -14,12 +14,14 @@ import java.util.stream.Stream;
 /// @param edge where constraints and the clock bound truncated the state space
 /// @param further the additional verdicts of a search that continued after the first violation
 /// @param unknownHosts the ids in states and packets that belong to no host
+/// @param uncheckedClaims the names of the liveness claims that the verdict does not cover
 public record Remarks(
         OptionalInt shrunkFrom,
         Optional<Forecast> forecast,
         Edge edge,
         List<Verdict> further,
-        List<HostId> unknownHosts) {
+        List<HostId> unknownHosts,
+        List<String> uncheckedClaims) {
 
     /// No supplementary results.
     public static final Remarks NONE = new Remarks(OptionalInt.empty(), Optional.empty());
@@ -27,6 +29,17 @@ public record Remarks(
     public Remarks {
         further = List.copyOf(further);
         unknownHosts = List.copyOf(unknownHosts);
+        uncheckedClaims = List.copyOf(uncheckedClaims);
+    }
+
+    /// Creates remarks without unchecked claims.
+    public Remarks(
+            OptionalInt shrunkFrom,
+            Optional<Forecast> forecast,
+            Edge edge,
+            List<Verdict> further,
+            List<HostId> unknownHosts) {
+        this(shrunkFrom, forecast, edge, further, unknownHosts, List.of());
     }
 
     /// Creates remarks without unknown hosts.
@@ -43,7 +56,13 @@ public record Remarks(
 
     /// Returns a copy with the given additional verdicts.
     public Remarks withFurther(List<Verdict> additionalVerdicts) {
-        return new Remarks(shrunkFrom, forecast, edge, additionalVerdicts, unknownHosts);
+        return new Remarks(
+                shrunkFrom, forecast, edge, additionalVerdicts, unknownHosts, uncheckedClaims);
+    }
+
+    /// Returns a copy with the given unchecked claims.
+    public Remarks withUncheckedClaims(List<String> names) {
+        return new Remarks(shrunkFrom, forecast, edge, further, unknownHosts, names);
     }
 
     /// Creates remarks for a search without pruned states or additional verdicts.
@@ -52,6 +71,7 @@ public record Remarks(
     }
 
     Remarks withForecast(Forecast newForecast) {
-        return new Remarks(shrunkFrom, Optional.of(newForecast), edge, further, unknownHosts);
+        return new Remarks(
+                shrunkFrom, Optional.of(newForecast), edge, further, unknownHosts, uncheckedClaims);
     }
 }

@@ -87,6 +87,12 @@ public record Report(
         return manner.remarks;
     }
 
+    /// Returns the names of the model's liveness claims that were not checked. The verdict says
+    /// nothing about them, even if it is [Verdict.Holds].
+    public List<String> uncheckedClaims() {
+        return manner.remarks.uncheckedClaims();
+    }
+
     /// Returns true if every state within the bounds was explored. After a safety violation,
     /// this requires [Plan#keepsGoing].
     public boolean exploredAll() {

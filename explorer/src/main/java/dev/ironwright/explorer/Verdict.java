@@ -9,7 +9,8 @@ import java.util.Optional;
 /// The outcome of model checking. A search that stops early never yields [Holds].
 public sealed interface Verdict {
 
-    /// Every state within the bounds was explored and every claim is true.
+    /// Every state within the bounds was explored and every claim is true, except possibly the
+    /// [Report#uncheckedClaims].
     record Holds() implements Verdict {}
 
     /// A limit stopped the search before any violation was found. The result covers only

@@ -12,17 +12,20 @@ import dev.ironwright.explorer.internal.algorithm.Explorer;
 import dev.ironwright.explorer.search.StateObserver;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
+import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.function.BiFunction;
 
 /// The entry point of the model checker: explores the reachable states of a protocol and checks
-/// its claims (invariants, refinements and reachability goals).
+/// its claims (invariants, refinements and reachability goals). It does not check liveness claims;
+/// [Report#uncheckedClaims] names them.
 ///
 /// ```java
 /// Instance instance = Model.of(Ticket.class).within(new Ticket.Bounds(3));
 /// Report report = Checker.check(instance, Plan.DEFAULT, new Control(), _ -> {});
-/// boolean holds = report.verdict() instanceof Verdict.Holds;
+/// boolean holds = report.verdict() instanceof Verdict.Holds && report.uncheckedClaims().isEmpty();
 /// ```
 public final class Checker {
 
@@ -52,8 +55,8 @@ public final class Checker {
             Control control,
             Progress.Listener listener,
             BiFunction<Tables, Plan, StateObserver> observerFactory) {
-        return new SymmetryStrategy(instance, searchPlan, control, listener, observerFactory)
-                .check();
+        var search = new SymmetryStrategy(instance, searchPlan, control, listener, observerFactory);
+        return withUncheckedClaims(search.check(), instance);
     }
 
     /// Explores all states reachable from the end of `prefixTrace`. Every reported trace has that
@@ -68,12 +71,14 @@ public final class Checker {
             Control control,
             Progress.Listener listener) {
         var transitionTables = Tables.after(instance, prefixTrace, searchPlan.optimizations());
-        return Explorer.explore(
-                transitionTables,
-                new ClaimMonitor(transitionTables),
-                searchPlan,
-                control,
-                listener);
+        var report =
+                Explorer.explore(
+                        transitionTables,
+                        new ClaimMonitor(transitionTables),
+                        searchPlan,
+                        control,
+                        listener);
+        return withUncheckedClaims(report, instance);
     }
 
     /// Runs [#check] as a distributed search, without state-space reductions.
@@ -90,12 +95,23 @@ public final class Checker {
             Control control,
             Progress.Listener listener) {
         var transitionTables = new Tables(instance);
-        return Explorer.exploreOnCluster(
-                cluster,
-                transitionTables,
-                new ClaimMonitor(transitionTables),
-                searchPlan,
-                control,
-                listener);
+        var report =
+                Explorer.exploreOnCluster(
+                        cluster,
+                        transitionTables,
+                        new ClaimMonitor(transitionTables),
+                        searchPlan,
+                        control,
+                        listener);
+        return withUncheckedClaims(report, instance);
+    }
+
+    private static Report withUncheckedClaims(Report report, Instance instance) {
+        var names =
+                instance.model().claims().stream()
+                        .filter(claim -> claim.is(Temporal.class))
+                        .map(ClaimType::name)
+                        .toList();
+        return report.withRemarks(report.remarks().withUncheckedClaims(names));
     }
 }

@@ -104,7 +104,9 @@ public final class LivenessChecker {
         return new StateGraph(tables, Monitors.of(tables), limits).explore();
     }
 
-    private static LivenessReport checkLiveness(Report report, StateGraph stateGraph) {
+    private static LivenessReport checkLiveness(Report safetyReport, StateGraph stateGraph) {
+        var report =
+                safetyReport.withRemarks(safetyReport.remarks().withUncheckedClaims(List.of()));
         var modelInstance = report.instance();
         var claimDecider = new LivenessClaimDecider(stateGraph, modelInstance.setup().fairness());
         var claimResults =

@@ -91,9 +91,7 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
     /// Returns the bounds, assumptions and remedies, as sentences that each follow a space.
     public String qualifications() {
         return switch (report.verdict()) {
-            case Verdict.Holds _, Verdict.Unreached _ ->
-                    (startsFromTrace ? " Other states and liveness claims were not checked." : "")
-                            + pruningNote();
+            case Verdict.Holds _, Verdict.Unreached _ -> uncheckedNote() + pruningNote();
             case Verdict.HoldsWithin(var limit, var _, var unreachedGoals) ->
                     " This is not a proof."
                             + remedy(limit)
@@ -210,6 +208,15 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                 : "";
     }
 
+    private String uncheckedNote() {
+        if (startsFromTrace) {
+            return " Other states and liveness claims were not checked.";
+        }
+        return report.verdict() instanceof Verdict.Holds && !report.uncheckedClaims().isEmpty()
+                ? " " + livenessSubject() + " not checked."
+                : "";
+    }
+
     private String pruningNote() {
         var pruningText = report.remarks().edge().words();
         return (pruningText.isEmpty() ? "" : " " + pruningText)
@@ -232,9 +239,11 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
 
     private String describeSatisfiedClaims() {
         var model = report.instance().model();
-        int claimCount = ModelDescriptions.safetyAndLivenessNames(model).size();
+        int claimCount =
+                ModelDescriptions.safetyAndLivenessNames(model).size()
+                        - report.uncheckedClaims().size();
         int goalCount = ModelDescriptions.goalNames(model).size();
-        if (claimCount + goalCount == 0) {
+        if (claimCount + goalCount == 0 && report.uncheckedClaims().isEmpty()) {
             return "were explored"
                     + (report.plan().deadlock() && !report.instance().setup().allowsStopping()
                             ? " without a deadlock"
