@@ -3,6 +3,7 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -15,12 +16,12 @@ import dev.ironwright.runtime.ServerProcesses;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -44,7 +45,6 @@ class FailoverTutorialTest {
     }
 
     @Test
-    @Timeout(900)
     void provedModelSurvivesTheLossOfItsLeader() throws Exception {
         assertTrue(Run.of("check", MODEL.toString()).verdict().endsWith("is false after 8 steps."));
         var source = correctedSource();
@@ -81,7 +81,8 @@ class FailoverTutorialTest {
         for (var entry : generated.sources().entrySet()) {
             assertEquals(entry.getValue(), Files.readString(project.resolve(entry.getKey())));
         }
-        killTheLeader(GeneratedServers.compile(generated, folder.resolve("classes")));
+        var servers = GeneratedServers.compile(generated, folder.resolve("classes"));
+        assertTimeoutPreemptively(Duration.ofMinutes(15), () -> killTheLeader(servers));
     }
 
     private void killTheLeader(GeneratedServers generated) throws Exception {

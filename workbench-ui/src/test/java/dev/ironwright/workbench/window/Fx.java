@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -57,6 +58,21 @@ final class Fx {
             ObservableValue<T> value,
             Predicate<? super T> condition,
             Supplier<String> diagnostics) {
+        return awaitWith(
+                value,
+                condition,
+                matched -> get(matched, () -> "a value never came; " + call(diagnostics::get)));
+    }
+
+    /// Waits without a timeout, for the end of a task that limits its own work.
+    static <T> T awaitUntimed(ObservableValue<T> value, Predicate<? super T> condition) {
+        return awaitWith(value, condition, CompletableFuture::join);
+    }
+
+    private static <T> T awaitWith(
+            ObservableValue<T> value,
+            Predicate<? super T> condition,
+            Function<CompletableFuture<T>, T> waiter) {
         var matched = new CompletableFuture<T>();
         var subscription =
                 call(() ->
@@ -66,7 +82,7 @@ final class Fx {
                             }
                         }));
         try {
-            return get(matched, () -> "a value never came; " + call(diagnostics::get));
+            return waiter.apply(matched);
         } finally {
             run(subscription::unsubscribe);
         }

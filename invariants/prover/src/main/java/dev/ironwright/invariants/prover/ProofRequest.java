@@ -28,14 +28,15 @@ public record ProofRequest(
         Strategy strategy,
         boolean includesLiveness) {
 
-    /// All safety claims, for all values of the bounds, in at most ten minutes.
+    /// All safety claims, for all values of the bounds, in at most ten minutes. The system
+    /// property `ironwright.proof.minutes` replaces that time limit.
     public static final ProofRequest DEFAULT =
             new ProofRequest(
                     List.of(),
                     Scope.ALL,
                     0,
                     Optional.empty(),
-                    Duration.ofMinutes(10),
+                    Duration.ofMinutes(Integer.getInteger("ironwright.proof.minutes", 10)),
                     new Strategy(Optional.empty(), false, false, Searches.ALL),
                     false);
 

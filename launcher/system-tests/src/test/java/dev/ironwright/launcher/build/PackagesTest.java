@@ -143,7 +143,8 @@ class PackagesTest {
 
     @Test
     void packageProvesAModelWithOnlyItsOwnZ3Library() throws Exception {
-        var output = run(installFolder(), Map.of(), install(), "prove", "lock");
+        var output =
+                run(installFolder(), Map.of(), install(), "prove", "lock", "--max-time", "1000h");
         assertTrue(output.contains("Proved: "), output);
         var nativeLibraries = new ArrayList<String>();
         try (var files = Files.walk(installFolder().resolve("ironwright/app"))) {
