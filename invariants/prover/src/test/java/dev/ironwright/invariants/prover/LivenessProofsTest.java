@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Tests liveness proofs of an exchange between two hosts, and of edits that make its claim false.
-@Tag("integration")
 class LivenessProofsTest {
     private static final ProofRequest EXPLAINED =
             ProofRequest.DEFAULT.withProperties(List.of("Done"));
@@ -302,12 +301,14 @@ class LivenessProofsTest {
                             + " setup.weaklyFairWhen(Send.class, (_, _) -> true); return setup"));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @MethodSource("harmlessEdits")
     void trueClaimIsProved(String source) {
         assertEquals(List.of(), argumentOf(source).caveats());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {".capacity(1)", ".assume(\"few\", Few.class)"})
     void settingThatDisablesStepsIsUnsupported(String setting) {
@@ -316,6 +317,7 @@ class LivenessProofsTest {
         assertProved(prove(source));
     }
 
+    @Tag("integration")
     @Test
     void argumentNamesOnlyTheFairnessThatItNeeds() {
         var argument =
@@ -327,6 +329,7 @@ class LivenessProofsTest {
         assertTrue(argument.steps().getLast().contains("Contradiction"), argument::toString);
     }
 
+    @Tag("integration")
     @Test
     void boundThatServesAsARankIsNamed() {
         var source =
@@ -344,12 +347,14 @@ class LivenessProofsTest {
                         .startsWith("Bound as rank: progress relies on the bound `key`"));
     }
 
+    @Tag("integration")
     @Test
     void falseTriggerIsVacuous() {
         var source = exchangeWith("sender.state().count == 0; }", "sender.state().count < 0; }");
         assertTrue(argumentOf(source).caveats().getFirst().startsWith("Vacuous"));
     }
 
+    @Tag("integration")
     @Test
     void chainThatIsNeverEnteredIsConditional() {
         var source =
@@ -364,6 +369,7 @@ class LivenessProofsTest {
         assertTrue(argumentOf(source).caveats().getFirst().startsWith("Conditional"));
     }
 
+    @Tag("integration")
     @Test
     void violationAtOtherBoundsHasALasso() {
         var report =
@@ -375,6 +381,7 @@ class LivenessProofsTest {
                 assertInstanceOf(ProofOutcome.Violated.class, report.outcome()).search().verdict());
     }
 
+    @Tag("integration")
     @Test
     void missingLemmaShowsTheStateInWhichTheSystemStops() {
         var failure =
@@ -386,6 +393,7 @@ class LivenessProofsTest {
         assertEquals(List.of(), failure.state().orElseThrow().enabledActions());
     }
 
+    @Tag("integration")
     @Test
     void emittedIndexHasTheLivenessObligations(@TempDir Path folder) throws IOException {
         assertProved(prove(EXCHANGE, EXPLAINED.withEmitDirectory(folder)));

@@ -13,6 +13,8 @@ import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.Optional;
 class RandomProofsTest {
     private static final int MAX_NODES = 3;
     private static final int MAX_STATES = 2000;
+    private static final int GROUP_COUNT = 4;
 
     /// The numbers of lemmas that were proved, and that the solver had to reject.
     private record LemmaCounts(long proved, long rejectedBySolver) {}
@@ -29,25 +32,26 @@ class RandomProofsTest {
     @Tag("integration")
     @Test
     void provedLemmasHoldInAFewRandomModels() {
-        var counts = checkModels(3);
+        var counts = checkModels(0, 3);
         assertTrue(counts.proved + counts.rejectedBySolver > 0, counts::toString);
     }
 
     @Tag("long")
-    @Test
-    void provedLemmasHoldInManyRandomModels() {
-        int modelCount = Integer.getInteger("proofs.models", 64);
-        var counts = checkModels(modelCount);
-        System.out.println(modelCount + " models: " + counts);
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void provedLemmasHoldInManyRandomModels(int group) {
+        int modelCount = Math.ceilDiv(Integer.getInteger("proofs.models", 64), GROUP_COUNT);
+        var counts = checkModels(group * modelCount, modelCount);
+        System.out.println("group " + group + ": " + counts);
         int lemmaCount = modelCount * RandomProvableSource.LEMMA_COUNT;
         assertTrue(counts.proved > lemmaCount / 8, counts::toString);
         assertTrue(counts.rejectedBySolver > lemmaCount / 8, counts::toString);
     }
 
-    private static LemmaCounts checkModels(int modelCount) {
+    private static LemmaCounts checkModels(int firstModel, int modelCount) {
         long provedCount = 0;
         long rejectedCount = 0;
-        for (int i = 0; i < modelCount; i++) {
+        for (int i = firstModel; i < firstModel + modelCount; i++) {
             var source = RandomProvableSource.of(Seeds.of(i));
             var context = "seed " + Seeds.of(i) + "\n" + source;
             var model = TestModels.load(source);

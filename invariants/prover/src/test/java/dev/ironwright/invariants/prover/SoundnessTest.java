@@ -23,7 +23,6 @@ import java.util.Optional;
 
 /// Tests models that are faulty only if the bound `key` is 1000, which validation never samples.
 /// The explorer confirms each fault, and the translation and the solver must not miss it.
-@Tag("integration")
 class SoundnessTest {
     private static final String MODEL =
             """
