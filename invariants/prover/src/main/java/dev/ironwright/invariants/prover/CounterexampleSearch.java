@@ -11,6 +11,8 @@ import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.validation.ModelSizes;
+import dev.ironwright.invariants.prover.validation.SampledError;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
@@ -95,6 +97,26 @@ final class CounterexampleSearch {
                                 ProofOutcome.Undecided.Cause.SOLVER,
                                 Optional.of(obligation),
                                 searchedInstances));
+    }
+
+    /// Returns an execution that fails at the bounds of an error in a sample.
+    ///
+    /// @throws UnsupportedConstructException if a short search finds none, for example because a
+    ///     constraint excludes it
+    ProofOutcome explain(SampledError error, List<ClaimType> claims) {
+        var bounds = error.size().description();
+        progressListener.accept("searching for a counterexample with " + bounds);
+        var search = new ShortSearch(MAX_STATES, budget).run(error.size(), claims);
+        if (ShortSearch.isViolation(search)) {
+            return new ProofOutcome.Violated(OpenObligation.refutedBy(search.verdict()), search);
+        }
+        throw new UnsupportedConstructException(
+                "code that fails in a sampled execution"
+                        + (bounds.isEmpty() ? "" : " at " + bounds)
+                        + ": "
+                        + error.problem(),
+                "Opaque code must not fail, even without constraints, fault budgets and the order"
+                    + " of packets. Guard the call, or return a result for these arguments.");
     }
 
     /// Adds an induction check to the solver's counterexamples, because it may suggest a lemma.

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.prover;
 
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.prover.ProofOutcome.Undecided;
 import dev.ironwright.invariants.prover.ProofRequest.Searches;
@@ -12,6 +13,7 @@ import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.InvariantCandidates;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.validation.CounterexampleReader;
+import dev.ironwright.invariants.prover.validation.SampledError;
 import dev.ironwright.invariants.prover.validation.Samples;
 import dev.ironwright.invariants.prover.validation.TranslationValidator;
 import dev.ironwright.invariants.prover.value.Rejections;
@@ -243,12 +245,26 @@ final class ProofRun {
                         translated.model(), solver, request.strategy().isBrief(), progressListener);
         solverCallCount = solver::queryCount;
         obligationCount = obligations::dischargedCount;
-        var search = prepareSearch(translated, obligations);
+        progressListener.accept("comparing the translation with the compiled model");
+        var samples = new Samples(translated.model().system(), translated.sizes());
+        var search = prepareSearch(translated, samples, obligations);
         provedEntries = () -> obligations.indexFor(search.claims());
         return runShortCheck(translated)
                 .or(() -> solve(translated, search, obligations, finder))
                 .or(() -> liveness.flatMap(it -> it.prove(search, obligations, solver, finder)))
+                .or(() -> findBrokenAssumption(translated, samples, search))
                 .orElseGet(() -> success(translated, search));
+    }
+
+    /// The solver assumes that opaque code does not fail, which a sampled execution may refute.
+    private Optional<ProofOutcome> findBrokenAssumption(
+            TranslatedModel translated, Samples samples, ProofSearch search) {
+        var claims = Values.map(search.claims(), SymbolicClaim::type);
+        boolean hasOpaqueCode = !translated.model().system().opaqueNames().isEmpty();
+        return samples.firstError(hasOpaqueCode ? claims : List.of())
+                .map(error ->
+                        new CounterexampleSearch(translated.sizes(), budget, progressListener)
+                                .explain(error, claims));
     }
 
     /// Attempts the obligations, and explains a failure if there is a finder. Returns empty if all hold.
@@ -309,7 +325,13 @@ final class ProofRun {
                             .run(
                                     translated.sizes().base(),
                                     Values.map(search.claims(), SymbolicClaim::type));
-            if (!ShortSearch.isViolation(check) && !budget.isExhausted()) {
+            boolean overflows =
+                    check.verdict() instanceof Verdict.Failed(var error, var _)
+                            && SampledError.isOverflow(error.what());
+            if (ShortSearch.isViolation(check) && !overflows) {
+                return new ProofOutcome.Violated(OpenObligation.refutedBy(check.verdict()), check);
+            }
+            if (!overflows && !budget.isExhausted()) {
                 shortCheck = Optional.of(check);
             }
         }
@@ -344,10 +366,9 @@ final class ProofRun {
     }
 
     /// Guesses invariants from sampled states, and validates the translation in them.
-    private ProofSearch prepareSearch(TranslatedModel translated, Obligations obligations) {
-        progressListener.accept("comparing the translation with the compiled model");
+    private ProofSearch prepareSearch(
+            TranslatedModel translated, Samples samples, Obligations obligations) {
         var model = translated.model();
-        var samples = new Samples(model.system(), translated.sizes());
         boolean isPlanned = translated.plans().cover(translated.selection().allRequiredClaims());
         var guessGroups =
                 Values.map(InvariantCandidates.of(model.system(), !isPlanned), samples::plausible);

@@ -50,7 +50,7 @@ record TranslatedModel(
                         : declaredPlans;
         var selection = ClaimSelection.of(fullModel, request, plans);
         var sizes = sizesOf(loadedModel, request, fullModel).enabling(selection.livenessClaims());
-        var evaluator = new Evaluator(sources);
+        var evaluator = new Evaluator(sources, !selection.livenessClaims().isEmpty());
         var scope = request.scope();
         var bounds =
                 new SymbolicBounds(
@@ -153,6 +153,13 @@ record TranslatedModel(
                     "Opaque code terminates, does not throw, and gives equal results for equal"
                             + " arguments. Its results contain no null, no collection with a custom"
                             + " order, and no destination that does not exist.");
+        }
+        var externalNames = model.system().evaluator().opaqueCode().externalNames();
+        if (!externalNames.isEmpty()) {
+            sentences.add(
+                    "This library code, whose source is not checked, has no side effects: "
+                            + String.join(", ", externalNames)
+                            + ".");
         }
         sentences.add("The setup is valid, and states and messages hold no mutable collections.");
         sentences.add("No integer overflows.");

@@ -38,6 +38,10 @@ final class SuffixProof {
             "The claim may be false at larger bounds; try liveness with --set NAME=VALUE. If it is"
                     + " true, ";
 
+    private static final String MAY_REORDER =
+            " A fair step may also do nothing but reorder a collection; skip such a step, or use"
+                + " Set.copyOf and Map.copyOf throughout the model.";
+
     private final Queries queries;
     private final SymbolicFairness fairness;
     private final TransitionSystem system;
@@ -327,7 +331,8 @@ final class SuffixProof {
                     "the system may stop short of the goal",
                     MAY_BE_FALSE
                             + "a lemma is missing: state why a fair step is enabled while the goal"
-                            + " is pending.",
+                            + " is pending."
+                            + (system.evaluator().tracksCopies() ? MAY_REORDER : ""),
                     stop,
                     true);
         }

@@ -10,6 +10,7 @@ import static dev.ironwright.invariants.prover.logic.Terms.truth;
 import dev.ironwright.invariants.prover.library.Outcomes.Certainty;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.source.CollectionOrders;
 import dev.ironwright.invariants.prover.system.Cases;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.system.SymbolicNetwork;
@@ -249,7 +250,7 @@ public final class SymbolicFairness {
     }
 
     /// Returns true if a step may satisfy a selected condition. It may change nothing but ghost
-    /// variables, which may be opaque, or the order of a queue.
+    /// variables, which may be opaque, or the order of a queue, a set or a map.
     public Term mayBeTakenBy(
             FairStep fairStep,
             SymbolicState state,
@@ -265,7 +266,23 @@ public final class SymbolicFairness {
                 () ->
                         and(
                                 isSelected.apply(fairStep.subjectOf(step)),
-                                or(changes(state, step), changesGhost, truth(mayReorder))));
+                                or(
+                                        changes(state, step),
+                                        changesGhost,
+                                        truth(mayReorder),
+                                        mayReorderCollection(state, step))));
+    }
+
+    private Term mayReorderCollection(SymbolicState state, SymbolicStep step) {
+        if (!system.evaluator().tracksCopies()) {
+            return Terms.FALSE;
+        }
+        var sends = step.move().field(1).elements();
+        return or(
+                CollectionOrders.mayDiffer(step.input(), step.move().field(0)),
+                CollectionOrders.mayDiffer(state.shared(), step.after().shared()),
+                CollectionOrders.mayDiffer(state.ghost(), step.after().ghost()),
+                sends.anyMatch(CollectionOrders::hasOrder));
     }
 
     /// Returns true only if a selected condition is enabled.

@@ -45,7 +45,6 @@ import javax.lang.model.util.ElementFilter;
 
 /// Calls a model's methods and constructors on symbolic values, by inlining their source.
 public final class Evaluator {
-    private static final int MAX_CALL_DEPTH = 40;
     private static final Set<String> LIBRARY_PACKAGES =
             Set.of(
                     "java.lang",
@@ -67,10 +66,16 @@ public final class Evaluator {
     private final Expressions expressions;
     private final Statements statements;
     private final Map<List<Object>, ExecutableElement> overridesByClassAndMethod = new HashMap<>();
-    private int callDepth;
+    private final CallStack callStack;
+    private final boolean tracksCopies;
 
-    public Evaluator(SourceIndex sources) {
+    /// Creates an evaluator.
+    ///
+    /// @param provesLiveness whether it matters that a step changes the state at all
+    public Evaluator(SourceIndex sources, boolean provesLiveness) {
         this.sources = sources;
+        callStack = new CallStack(sources);
+        tracksCopies = provesLiveness && CollectionOrders.mayVary(sources);
         opaqueCode = new OpaqueCode(sources);
         expressions = new Expressions(sources, this);
         statements = new Statements(sources, expressions);
@@ -82,6 +87,20 @@ public final class Evaluator {
 
     public OpaqueCode opaqueCode() {
         return opaqueCode;
+    }
+
+    /// Returns true if a copy of a collection may have another order. It is then never the same
+    /// symbolic value as its original.
+    public boolean tracksCopies() {
+        return tracksCopies;
+    }
+
+    private Value libraryResult(Value result) {
+        return tracksCopies ? CollectionOrders.asCopy(result) : result;
+    }
+
+    CallStack callStack() {
+        return callStack;
     }
 
     Statements statements() {
@@ -141,7 +160,7 @@ public final class Evaluator {
 
         var type = sources.classOf(SourceIndex.ownerOf(constructor));
         if (!(sources.declarationOf(constructor) instanceof MethodTree declaration)) {
-            return Library.construct(type, convertArguments(constructor, arguments));
+            return libraryResult(Library.construct(type, convertArguments(constructor, arguments)));
         }
         if (!type.isRecord()) {
             return constructStatelessObject(type, declaration);
@@ -213,7 +232,7 @@ public final class Evaluator {
             return new Value.Internal(
                     new LibraryCall.Array(SymbolicCollection.constantsOf(sources.classOf(owner))));
         }
-        return Library.callStatic(libraryCall(method, arguments));
+        return libraryResult(Library.callStatic(libraryCall(method, arguments)));
     }
 
     private Value invokeVirtual(
@@ -251,7 +270,8 @@ public final class Evaluator {
             return Value.of(Equality.of(receiver, arguments.getFirst()));
         }
         var component = arguments.isEmpty() ? componentOf(receiver, name) : Optional.<Value>empty();
-        return component.orElseGet(() -> Library.call(receiver, libraryCall(method, arguments)));
+        return component.orElseGet(
+                () -> libraryResult(Library.call(receiver, libraryCall(method, arguments))));
     }
 
     /// Returns false for the methods of a `Part`, which is represented by a lambda.
@@ -395,16 +415,11 @@ public final class Evaluator {
 
     /// Evaluates the body of a method or a lambda.
     Value evaluateBody(Tree body, Bindings bindings, Function<Bindings, Value> resultAtEnd) {
-        if (callDepth >= MAX_CALL_DEPTH) {
-            throw new UnsupportedConstructException("recursion", OpaqueCode.REMEDY);
-        }
-        callDepth++;
-        try {
-            return body instanceof StatementTree statement
-                    ? statements.execute(statement, bindings, resultAtEnd)
-                    : expressions.evaluate((ExpressionTree) body, bindings);
-        } finally {
-            callDepth--;
-        }
+        return callStack.enter(
+                body,
+                () ->
+                        body instanceof StatementTree statement
+                                ? statements.execute(statement, bindings, resultAtEnd)
+                                : expressions.evaluate((ExpressionTree) body, bindings));
     }
 }

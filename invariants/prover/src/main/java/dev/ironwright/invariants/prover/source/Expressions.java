@@ -334,12 +334,14 @@ final class Expressions {
                     "a lambda whose interface overrides a method with a default method",
                     "Use a record, or an interface that extends no other.");
         }
+        var guardedBody = evaluator.callStack().guardLambda(declaration, body);
         return new Lambda(arguments ->
                 sources.locatedAt(
                         declaration,
                         () ->
-                                Failures.possiblySkipped(
-                                        () -> requireNonNull(declaration, body.apply(arguments)))));
+                                Failures.possiblySkipped(() ->
+                                        requireNonNull(
+                                                declaration, guardedBody.apply(arguments)))));
     }
 
     /// Evaluates the arguments of a call to a library method.

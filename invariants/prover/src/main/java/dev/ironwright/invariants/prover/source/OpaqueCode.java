@@ -39,6 +39,7 @@ public final class OpaqueCode {
 
     private final SourceIndex sources;
     private final PurityCheck purityCheck;
+    private final ExternalCode externalCode;
     private final Set<Element> opaqueTypes = new HashSet<>();
     private final Map<Element, Boolean> opacityByMember = new HashMap<>();
     private final Map<Element, UnknownCalls.Callee> calleesByMember = new HashMap<>();
@@ -46,7 +47,8 @@ public final class OpaqueCode {
 
     OpaqueCode(SourceIndex sources) {
         this.sources = sources;
-        purityCheck = new PurityCheck(sources);
+        externalCode = new ExternalCode(sources);
+        purityCheck = new PurityCheck(sources, externalCode);
         sources.declaredTypes().stream()
                 .filter(OpaqueCode::isOpaqueType)
                 .forEach(element -> {
@@ -84,6 +86,11 @@ public final class OpaqueCode {
     /// Returns the opaque types, and the other opaque methods that have been called.
     public List<String> names() {
         return List.copyOf(names);
+    }
+
+    /// Returns the classes of unknown libraries that opaque code uses or belongs to.
+    public List<String> externalNames() {
+        return externalCode.usedNames();
     }
 
     boolean hides(Element member) {
@@ -163,7 +170,7 @@ public final class OpaqueCode {
                         .toArray(Class<?>[]::new);
         Arrays.stream(parameters).forEach(OpaqueCode::requireDataType);
         purityCheck.check(member);
-        if (!OpaqueTypes.isOpaque(owner)) {
+        if (!opaqueTypes.contains(SourceIndex.ownerOf(member))) {
             names.add(name);
         }
         try {

@@ -40,11 +40,13 @@ import javax.lang.model.util.ElementFilter;
 /// that it has created. A library call that [PureMethods] does not know counts as a change.
 final class PurityCheck {
     private final SourceIndex sources;
+    private final ExternalCode externalCode;
     private final Set<Element> visited = new HashSet<>();
     private final Set<Element> scannedTypes = new HashSet<>();
 
-    PurityCheck(SourceIndex sources) {
+    PurityCheck(SourceIndex sources, ExternalCode externalCode) {
         this.sources = sources;
+        this.externalCode = externalCode;
     }
 
     /// Checks a method or a constructor.
@@ -52,6 +54,9 @@ final class PurityCheck {
     /// @throws UnsupportedConstructException if it may have a side effect
     void check(ExecutableElement member) {
         try {
+            if (externalCode.isExternal(SourceIndex.ownerOf(member))) {
+                requireIsolatedSignature(member);
+            }
             visit(member);
             visitCallbacksIn(SourceIndex.ownerOf(member).asType());
             member.getParameters().forEach(it -> visitCallbacksIn(it.asType()));
@@ -109,9 +114,61 @@ final class PurityCheck {
             case IdentifierTree _, MemberSelectTree _ ->
                     sources.findElement(tree)
                             .filter(it -> it.getKind().isField())
-                            .ifPresent(this::visit);
+                            .ifPresent(field -> inspectRead(tree, field));
             default -> {}
         }
+    }
+
+    private void inspectRead(Tree read, Element field) {
+        visit(field);
+        if (externalCode.isExternal(SourceIndex.ownerOf(field))) {
+            sources.locatedAt(read, () -> requireIsolated(field, true, field.asType()));
+        }
+    }
+
+    private Element inspectExternalCall(
+            Tree call, ExecutableElement method, List<? extends ExpressionTree> arguments) {
+        return call instanceof MemberReferenceTree
+                ? requireIsolatedSignature(method)
+                : requireIsolated(
+                        method,
+                        arguments.stream().allMatch(this::isIsolated),
+                        sources.typeOf(call));
+    }
+
+    private boolean isIsolated(ExpressionTree argument) {
+        var type = sources.typeOf(argument);
+        return externalCode.isIsolated(type) || (isFresh(argument) && externalCode.isFlat(type));
+    }
+
+    private Element requireIsolatedSignature(ExecutableElement method) {
+        return requireIsolated(
+                method,
+                method.getParameters().stream()
+                        .allMatch(it -> externalCode.isIsolated(it.asType())),
+                method.getReturnType());
+    }
+
+    /// Returns a member of an unknown library, unless it could reach a collection of its caller.
+    private Element requireIsolated(
+            Element member, boolean hasIsolatedArguments, TypeMirror resultType) {
+        var owner = SourceIndex.ownerOf(member);
+        boolean hasIsolatedReceiver =
+                member.getModifiers().contains(Modifier.STATIC)
+                        || externalCode.isIsolated(owner.asType());
+        if (!hasIsolatedArguments || !hasIsolatedReceiver || !externalCode.isData(resultType)) {
+            throw externalRejection(owner.getSimpleName());
+        }
+        externalCode.noteUse(owner);
+        return member;
+    }
+
+    private static UnsupportedConstructException externalRejection(CharSequence className) {
+        return new UnsupportedConstructException(
+                "opaque code that may have a side effect: it shares an object with "
+                        + className
+                        + ", whose source is not part of the model",
+                ExternalCode.REMEDY);
     }
 
     private void inspectWrite(ExpressionTree target) {
@@ -139,6 +196,10 @@ final class PurityCheck {
         var owner = SourceIndex.ownerOf(method);
         if (sources.declarationOf(owner) != null) {
             return;
+        }
+
+        if (externalCode.isExternal(owner)) {
+            sources.locatedAt(call, () -> inspectExternalCall(call, method, arguments));
         }
 
         boolean hasReceiver =
@@ -191,12 +252,20 @@ final class PurityCheck {
                                 .map(Method::getName)
                                 .toList();
                 ElementFilter.methodsIn(sources.elements().getAllMembers(type)).stream()
-                        .filter(it ->
-                                sources.declarationOf(it) != null
-                                        && names.contains(it.getSimpleName().toString()))
-                        .forEach(this::visit);
+                        .filter(it -> names.contains(it.getSimpleName().toString()))
+                        .forEach(this::visitCallback);
                 type.getRecordComponents().forEach(it -> visitCallbacksIn(it.asType()));
             }
+        }
+    }
+
+    private void visitCallback(ExecutableElement method) {
+        var owner = SourceIndex.ownerOf(method);
+        if (sources.declarationOf(method) != null) {
+            visit(method);
+        } else if (externalCode.isExternal(owner)
+                && !method.getModifiers().contains(Modifier.ABSTRACT)) {
+            throw externalRejection(owner.getSimpleName());
         }
     }
 

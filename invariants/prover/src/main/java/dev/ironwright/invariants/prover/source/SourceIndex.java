@@ -42,6 +42,7 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.NestingKind;
+import javax.lang.model.element.QualifiedNameable;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
@@ -234,6 +235,31 @@ public final class SourceIndex {
             case ArrayType array -> erasureOf(array.getComponentType()).arrayType();
             default -> Objects.requireNonNull(Class.forPrimitiveName(JavaTypes.nameOf(type)));
         };
+    }
+
+    /// Returns the types without source that the model's classes name, or whose members they use.
+    List<Class<?>> usedLibraryTypes() {
+        return declaredTypes().stream()
+                .filter(it -> it.getNestingKind() == NestingKind.TOP_LEVEL)
+                .flatMap(it -> subtreesOf(Objects.requireNonNull(declarationOf(it))).stream())
+                .flatMap(it -> findElement(it).stream())
+                .map(it ->
+                        it instanceof ExecutableElement || it.getKind().isField()
+                                ? ownerOf(it)
+                                : it)
+                .distinct()
+                .filter(this::isLibraryType)
+                .<Class<?>>map(this::classOf)
+                .toList();
+    }
+
+    /// Returns true for a class or interface without source. The members of arrays have an owner
+    /// that is in no package.
+    boolean isLibraryType(Element element) {
+        return element instanceof TypeElement
+                && declarationOf(element) == null
+                && element.getEnclosingElement() instanceof QualifiedNameable
+                && element.asType().getKind() == TypeKind.DECLARED;
     }
 
     /// Returns the types that the model's sources declare.

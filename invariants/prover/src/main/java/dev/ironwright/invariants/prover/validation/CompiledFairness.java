@@ -42,7 +42,9 @@ record CompiledFairness(List<Fairness> declarations, GlobalState state) {
                         .anyMatch(it ->
                                 matches(it, fairStep)
                                         && (!(it instanceof Fairness.OneOf group)
-                                                || group.includes(action, input)));
+                                                || CompiledCode.run(
+                                                        "a fairness condition",
+                                                        () -> group.includes(action, input))));
     }
 
     /// Returns true if a declaration of the compiled setup has the conditions of a fair step.

@@ -100,6 +100,8 @@ public final class LivenessValidator {
                 var sampler =
                         new StateSampler(
                                 instance, true, sampled.isLarge() ? 1 : WALK_COUNT, WALK_LENGTH);
+                sampler.firstError(List.of())
+                        .ifPresent(it -> samples.noteError(sampled.size(), it.what()));
                 validate(new SampledSize(sampled.size(), sampler, sampled.isLarge()));
             }
         }
@@ -124,18 +126,57 @@ public final class LivenessValidator {
                     Samples.thinned(size.sampler().tuplesOf(claim.type()), SUBJECTS_PER_STATE)
                             .reversed()) {
                 states.forEach(state ->
-                        new Comparison(size, state, state).compareClaim(claim, tuple.apply(state)));
+                        notingErrors(
+                                size,
+                                () ->
+                                        new Comparison(size, state, state)
+                                                .compareClaim(claim, tuple.apply(state))));
             }
         }
         for (var state : states) {
-            try {
-                size.sampler()
-                        .changesFrom(state)
-                        .ifPresent(new Comparison(size, state, state)::compareFairness);
-            } catch (StateSampler.OverflowException _) {
-                // A proof assumes that this does not happen.
-            }
+            notingErrors(
+                    size,
+                    () ->
+                            size.sampler()
+                                    .changesFrom(state)
+                                    .ifPresent(
+                                            new Comparison(size, state, state)::compareFairness));
         }
+    }
+
+    private void notingErrors(SampledSize size, Runnable comparison) {
+        try {
+            comparison.run();
+        } catch (CompiledCode.FailedException e) {
+            samples.noteError(size.size(), String.valueOf(e.getMessage()));
+        } catch (StateSampler.OverflowException _) {
+            // A proof assumes that this does not happen.
+        }
+    }
+
+    private static boolean isTriggered(Claim instance, boolean arePacketsInFlight) {
+        return CompiledCode.run(
+                instance.getClass().getSimpleName(),
+                () ->
+                        switch (instance) {
+                            case LeadsTo it -> arePacketsInFlight && it.from();
+                            case Chain it ->
+                                    arePacketsInFlight && it.links().stream().anyMatch(Link::in);
+                            default -> true;
+                        });
+    }
+
+    private static boolean isReached(Claim instance) {
+        return CompiledCode.run(
+                instance.getClass().getSimpleName(),
+                () ->
+                        switch ((Temporal) instance) {
+                            case LeadsTo it -> it.to();
+                            case Chain it -> it.reached();
+                            case Eventually it -> it.holds();
+                            case AlwaysEventually it -> it.holds();
+                            case EventuallyAlways it -> it.holds();
+                        });
     }
 
     /// The comparisons for concrete values of the current and the next state.
@@ -169,31 +210,19 @@ public final class LivenessValidator {
             }
             require(claim, "the tuple exists", true, claim::applies);
             if (calls.interpretation()
-                            .satisfies(
-                                    formulas.computeIfAbsent(
-                                            List.of(claim), _ -> claim.fails(current)))
-                    || calls.hasThrown()) {
+                    .satisfies(
+                            formulas.computeIfAbsent(List.of(claim), _ -> claim.fails(current)))) {
                 return;
             }
-            boolean isTriggered =
-                    switch (instance) {
-                        case LeadsTo it -> arePacketsInFlight && it.from();
-                        case Chain it ->
-                                arePacketsInFlight && it.links().stream().anyMatch(Link::in);
-                        default -> true;
-                    };
-            boolean isReached =
-                    switch ((Temporal) instance) {
-                        case LeadsTo it -> it.to();
-                        case Chain it -> it.reached();
-                        case Eventually it -> it.holds();
-                        case AlwaysEventually it -> it.holds();
-                        case EventuallyAlways it -> it.holds();
-                    };
+            boolean isTriggered = isTriggered(instance, arePacketsInFlight);
+            boolean isReached = isReached(instance);
+            if (calls.hasThrown()) {
+                return;
+            }
             require(claim, "the claim is triggered", isTriggered, () -> claim.trigger(current));
             require(claim, "the goal holds", isReached, () -> claim.goal(current));
             if (instance instanceof Chain chain) {
-                compareLinks(claim, chain.links());
+                compareLinks(claim, CompiledCode.run(claim.type().name(), chain::links));
             }
         }
 

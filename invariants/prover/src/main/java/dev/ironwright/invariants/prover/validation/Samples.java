@@ -10,11 +10,13 @@ import dev.ironwright.invariants.prover.system.Property;
 import dev.ironwright.invariants.prover.system.TransitionSystem;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.MistakeException;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// States of the compiled model at several bounds, in which formulas can be evaluated.
@@ -40,6 +42,7 @@ public final class Samples {
     private final List<Interpretation> reachedStates = new ArrayList<>();
 
     private final List<Interpretation> minimalStates = new ArrayList<>();
+    private Optional<SampledError> notedError = Optional.empty();
 
     /// Takes random walks at each size.
     public Samples(TransitionSystem system, ModelSizes sizes) {
@@ -65,7 +68,10 @@ public final class Samples {
             if (sampledSizes.isEmpty()) {
                 throw e;
             }
-            return; // An initializer fails for these bounds, which the proof will show.
+            if (SampledError.isCodeFailure(e.mistake())) {
+                noteError(size, e.mistake().what());
+            }
+            return; // An initializer fails for these bounds.
         }
         var sampledSize = new SampledSize(size, sampler, isLarge);
         sampledSizes.add(sampledSize);
@@ -75,6 +81,24 @@ public final class Samples {
                         states.add(
                                 interpret(sampledSize, new Aggregates(), Map.of("", state))
                                         .interpretation()));
+    }
+
+    /// Records an error that occurred in an execution, but not in the walks of these samples.
+    void noteError(ModelSizes.SizedInstance size, String problem) {
+        if (notedError.isEmpty() && !SampledError.isOverflow(problem)) {
+            notedError = Optional.of(new SampledError(size, problem));
+        }
+    }
+
+    /// Returns an error of an initializer, a step or one of these claims in a sampled execution.
+    public Optional<SampledError> firstError(List<ClaimType> claims) {
+        for (var sampled : sampledSizes) {
+            var error = sampled.sampler.firstError(claims);
+            if (error.isPresent()) {
+                return Optional.of(new SampledError(sampled.size, error.get().what()));
+            }
+        }
+        return notedError;
     }
 
     /// Returns how many of so many walks or states each small size gets.

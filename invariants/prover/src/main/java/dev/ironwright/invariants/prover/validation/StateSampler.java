@@ -60,6 +60,10 @@ final class StateSampler {
         String stepName() {
             return EnvironmentSteps.stepNameOf(step);
         }
+
+        Trace traceFrom(GlobalState state) {
+            return new Trace(state, List.of(new Trace.Transition(step, successor.get())));
+        }
     }
 
     /// Thrown where a step or a claim overflows, which a proof does not cover.
@@ -75,6 +79,11 @@ final class StateSampler {
     private final Random random = new Random(1);
     private final List<GlobalState> initialStates;
     private final List<GlobalState> reachedStates = new ArrayList<>();
+
+    /// The first state of each walk, and each step that it took.
+    private final List<Trace> walkedSteps = new ArrayList<>();
+
+    private Optional<Mistake> firstStepError = Optional.empty();
 
     private final boolean keepsEnvironment;
 
@@ -210,35 +219,57 @@ final class StateSampler {
     /// Chooses each action with equal probability, so that rare ones are taken too.
     private void walk(int length) {
         var state = choose(initialStates);
+        walkedSteps.add(new Trace(state, List.of()));
         for (int i = 0; i < length; i++) {
             Translation.checkDeadline();
             reachedStates.add(state);
-            Optional<GlobalState> nextState;
-            try {
-                nextState = changedSuccessorOf(state);
-            } catch (OverflowException _) {
+            var transition = chooseChangeFrom(state).orElse(null);
+            if (transition == null) {
                 return;
             }
-            if (nextState.isEmpty()) {
-                return;
-            }
-            state = nextState.get();
+            walkedSteps.add(transition.traceFrom(state));
+            state = transition.successor.get();
         }
     }
 
-    private Optional<GlobalState> changedSuccessorOf(GlobalState state) {
-        var stateVector = codec.encode(state);
+    private Optional<Transition> chooseChangeFrom(GlobalState state) {
         var transitionsByName = new TreeMap<String, List<Transition>>();
-        transitionsFrom(stateVector, false)
-                .orElse(List.of())
-                .forEach(transition ->
-                        transitionsByName
-                                .computeIfAbsent(transition.stepName(), _ -> new ArrayList<>())
-                                .add(transition));
+        try {
+            for (var transition : transitionsOrThrow(codec.encode(state), false)) {
+                transitionsByName
+                        .computeIfAbsent(transition.stepName(), _ -> new ArrayList<>())
+                        .add(transition);
+            }
+        } catch (MistakeException e) {
+            if (!SampledError.isOverflow(e.mistake().what())) {
+                requireStepFailure(e);
+                firstStepError = firstStepError.or(() -> Optional.of(e.mistake()));
+            }
+        }
         return transitionsByName.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        choose(choose(List.copyOf(transitionsByName.values()))).successor.get());
+                : Optional.of(choose(choose(List.copyOf(transitionsByName.values()))));
+    }
+
+    /// Returns an error of a step or a claim in a reached state, other than an overflow.
+    Optional<Mistake> firstError(List<ClaimType> claims) {
+        return firstStepError.or(() ->
+                walkedSteps.stream()
+                        .distinct()
+                        .flatMap(step ->
+                                claims.stream().flatMap(claim -> errorOf(claim, step).stream()))
+                        .findFirst());
+    }
+
+    /// Returns the exception of a claim at the end of a trace, unless it is an overflow.
+    Optional<Mistake> errorOf(ClaimType claim, Trace trace) {
+        Translation.checkDeadline();
+        try {
+            var _ = violationOrThrow(claim, trace);
+            return Optional.empty();
+        } catch (MistakeException e) {
+            return Optional.of(e.mistake()).filter(SampledError::isCodeFailure);
+        }
     }
 
     <T> T choose(List<T> candidates) {
@@ -278,11 +309,16 @@ final class StateSampler {
             return Optional.of(transitionsOrThrow(stateVector, includesSelfLoops));
         } catch (MistakeException e) {
             rejectOverflow(e);
-            boolean isCrashWithoutOutcome = e.mistake().what().startsWith("a crash has no outcome");
-            if (!STEP_FAILURES.contains(e.mistake().kind()) && !isCrashWithoutOutcome) {
-                throw e;
-            }
+            requireStepFailure(e);
             return Optional.empty();
+        }
+    }
+
+    private static void requireStepFailure(MistakeException exception) {
+        var error = exception.mistake();
+        if (!STEP_FAILURES.contains(error.kind())
+                && !error.what().startsWith("a crash has no outcome")) {
+            throw exception;
         }
     }
 
@@ -312,8 +348,7 @@ final class StateSampler {
     }
 
     private static void rejectOverflow(MistakeException exception) {
-        if (exception.mistake().what().contains("ArithmeticException")
-                && exception.mistake().what().contains("overflow")) {
+        if (SampledError.isOverflow(exception.mistake().what())) {
             throw new OverflowException();
         }
     }

@@ -175,14 +175,23 @@ public final class TranslationValidator {
 
         private void compareClaim(
                 String name, SymbolicClaim claim, Trace trace, Supplier<Term> translation) {
-            compare(name, size.sampler().satisfies(claim.type(), trace), false, translation);
+            boolean holds = size.sampler().satisfies(claim.type(), trace);
+            if (holds || !mayFailInOpaqueCode(claim, trace)) {
+                compare(name, holds, false, translation);
+            }
+        }
+
+        /// The translation cannot show such a failure. [Samples] reports it if the state is reached.
+        private boolean mayFailInOpaqueCode(SymbolicClaim claim, Trace trace) {
+            return !system.opaqueNames().isEmpty()
+                    && size.sampler().errorOf(claim.type(), trace).isPresent();
         }
 
         void compareSteps() {
             var transitions = size.sampler().transitionsFrom(state);
             if (transitions.isEmpty()) {
                 if (!system.opaqueNames().isEmpty()) {
-                    return; // It is assumed not to throw, but may do so in an unreachable state.
+                    return; // The state may be unreachable. Samples has the errors of reached ones.
                 }
                 requireTrue(
                         "a step fails",
@@ -234,7 +243,7 @@ public final class TranslationValidator {
                     compareClaim(
                             claim.name() + " allows the step",
                             claim,
-                            traceOf(transition),
+                            transition.traceFrom(state),
                             () -> claim.holdsForStep(current, next));
                 }
             }
@@ -242,10 +251,15 @@ public final class TranslationValidator {
 
         private void compareObligation(
                 String stepName, List<Transition> transitions, SymbolicClaim claim) {
-            boolean isViolated =
+            var violations =
                     transitions.stream()
-                            .anyMatch(transition ->
-                                    !size.sampler().satisfies(claim.type(), traceOf(transition)));
+                            .map(it -> it.traceFrom(state))
+                            .filter(it -> !size.sampler().satisfies(claim.type(), it))
+                            .toList();
+            boolean isViolated = !violations.isEmpty();
+            if (isViolated && violations.stream().allMatch(it -> mayFailInOpaqueCode(claim, it))) {
+                return;
+            }
             compare(
                     stepName + " violates " + claim.name(),
                     isViolated,
@@ -254,12 +268,6 @@ public final class TranslationValidator {
                             successorsOf(stepName)
                                     .anyMatch(successor ->
                                             Terms.not(claim.holdsForStep(current, successor))));
-        }
-
-        private Trace traceOf(Transition transition) {
-            return new Trace(
-                    state,
-                    List.of(new Trace.Transition(transition.step(), transition.successor().get())));
         }
 
         void checkAxioms(List<Term> axioms) {
@@ -297,10 +305,7 @@ public final class TranslationValidator {
                                                                                     translation))
                                                             .term)
                                             == javaValue);
-            // A claim is false if opaque code in it throws, which the proof assumes not to happen.
-            boolean breaksAssumption =
-                    calls.hasThrown() && claims.stream().anyMatch(it -> name.contains(it.name()));
-            if (!isKnownImprecision && !breaksAssumption) {
+            if (!isKnownImprecision) {
                 Translation.nullEscape()
                         .ifPresent(explanation -> {
                             throw explanation;

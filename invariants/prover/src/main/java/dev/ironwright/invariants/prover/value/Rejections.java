@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 /// Lets a translation continue after unsupported constructs, so that one run can list them all.
 /// The formulas of such a translation are meaningless, and never reach the solver.
 public final class Rejections {
-    /// Ends the recovery in recursive code, where it could take exponential time.
+    /// Ends the recovery in deeply nested code, where it could take exponential time.
     private static final int MAX_RECOVERIES = 20_000;
 
     private static final ScopedValue<List<UnsupportedConstructException>> COLLECTED =

@@ -232,6 +232,11 @@ public final class SymbolicCollection implements Value {
         return isSet ? new SymbolicCollection(false, matchQuery, countQuery, elementAtIndex) : this;
     }
 
+    /// Returns another object with the same meaning.
+    public SymbolicCollection copy() {
+        return new SymbolicCollection(isSet, matchQuery, countQuery, elementAtIndex);
+    }
+
     /// Returns the set of the elements, which must be distinct.
     public SymbolicCollection asDistinctSet() {
         return new SymbolicCollection(true, matchQuery, countQuery, null);

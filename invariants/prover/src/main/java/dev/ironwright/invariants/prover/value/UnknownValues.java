@@ -57,7 +57,7 @@ public final class UnknownValues {
     private final Map<String, Role> rolesByPath;
     private final Consumer<Class<?>> recordCheck;
 
-    /// The row of each element that has no tuple, by identity.
+    /// The row of each element that holds a collection or a sealed value, by identity.
     private final Map<Value, List<Term>> rowsByElement = new MapMaker().weakKeys().makeMap();
 
     /// Creates a source of values.
@@ -133,12 +133,19 @@ public final class UnknownValues {
     /// Returns the number of copies of a packet, in a network that counts them.
     public Term copiesOf(Class<?> messageClass, Value packet) {
         var packets = packets(messageClass, true);
-        if (rowsByElement.containsKey(packet) || hasTuples(packets)) {
+        if (rowsByElement.containsKey(packet) || areTheirOwnRows(packets)) {
             return packetTable(messageClass, true, rowOf(packet));
         }
         var equalPackets = packets.filter(it -> Equality.of(it, packet));
         var counts = equalPackets.map(it -> Value.of(packetTable(messageClass, true, rowOf(it))));
         return Terms.conditional(equalPackets.isEmpty(), Terms.ZERO, Terms.least(counts.tuples()));
+    }
+
+    /// A sealed value takes one column, although it has a tuple if there is only one variant.
+    private boolean areTheirOwnRows(SymbolicCollection elements) {
+        return Failures.ignored(
+                        () -> elements.anyMatch(it -> Terms.truth(rowsByElement.containsKey(it))))
+                .isFalse();
     }
 
     private List<Term> rowOf(Value element) {
