@@ -116,6 +116,21 @@ class ProveTest {
     }
 
     @Test
+    void falseAndVacuousClaimsReachTheVerdictAndTheJson() throws IOException {
+        var source =
+                TURNSTILE.replace(
+                        "record NeverNegative(",
+                        "record Alarm() implements Message {} record NeverNegative(Packet<Alarm>"
+                            + " alarm, ");
+        var json = prove(source, "--property NeverNegative --format json").json();
+        assertEquals("[\"WithinCapacity\"]", json.get("falseInSamples").toString());
+        assertEquals("[\"NeverNegative\"]", json.get("vacuousInCheck").toString());
+        var message = json.get("message").getAsString();
+        assertTrue(message.contains("A sampled state violates WithinCapacity"), message);
+        assertTrue(message.contains("NeverNegative held only vacuously"), message);
+    }
+
+    @Test
     void propertyMayNameAProofOnlyClaimEvenIfTheModelHasNoOtherKind() throws IOException {
         var source = TURNSTILE.replaceAll("record (NeverNegative|WithinCapacity)", "@ProofOnly $0");
         var provedRun = prove(source, "--property NeverNegative");

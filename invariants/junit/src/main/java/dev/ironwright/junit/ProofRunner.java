@@ -34,6 +34,8 @@ record ProofRunner(
         var document = new ProofDocument(report, loadedModel);
         if (expectedVerdict.isMetBy(report.outcome())) {
             System.err.println(loadedModel.name() + ": " + document.verdictSentence());
+            document.checkWarnings()
+                    .forEach(it -> System.err.println("Warning: " + it.text() + "."));
             return;
         }
         // The verdict comes first, because test reports often show only one line.

@@ -12,9 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 
 /// Tests proofs as JUnit assertions.
 class ProtocolProofTest {
@@ -54,6 +57,21 @@ class ProtocolProofTest {
                 assertThrows(
                         AssertionFailedError.class, ProtocolProof.of(Lamps.class).liveness()::run);
         assertTrue(failure.getMessage().startsWith("Not live: LightsUp"), failure::getMessage);
+    }
+
+    @Tag("integration")
+    @Test
+    void passingProofPrintsTheClaimThatItSawFail() {
+        var originalErr = System.err;
+        var output = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
+        try {
+            ProtocolProof.of(Turnstile.class).property("NeverNegative").run();
+        } finally {
+            System.setErr(originalErr);
+        }
+        var text = output.toString(StandardCharsets.UTF_8);
+        assertTrue(text.contains("A sampled state violates WithinCapacity"), text);
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
+import dev.ironwright.invariants.internal.prove.ProofCaveats;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.prove.ProofInference;
 import dev.ironwright.invariants.prover.OpenObligation;
@@ -28,6 +29,8 @@ public record ProofJson(
         String message,
         List<String> proved,
         Map<String, String> omitted,
+        List<String> falseInSamples,
+        List<String> vacuousInCheck,
         List<String> parameters,
         List<String> assumptions,
         List<String> generatedInvariants,
@@ -170,12 +173,15 @@ public record ProofJson(
         var report = document.proofReport();
         var statistics = report.statistics();
         var findings = report.findings();
+        var caveats = ProofCaveats.of(report);
         return new ProofJson(
                 modelName,
                 report.outcome().label(),
                 document.verdictSentence().toString(),
                 report.provedClaims(),
                 report.omittedClaims(),
+                caveats.falseClaims(),
+                caveats.vacuousClaims(),
                 report.parameters(),
                 report.assumptions(),
                 report.generatedInvariants(),

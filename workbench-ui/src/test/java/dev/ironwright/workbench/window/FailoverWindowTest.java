@@ -71,6 +71,7 @@ class FailoverWindowTest {
     }
 
     private static void awaitVerdict(OpenWindow window, ClaimVerdict verdict) {
+        ProofWindowTest.awaitProver(window);
         window.await(
                 window.model().claims().rowsProperty(),
                 rows -> rows.size() == 1 && rows.getFirst().status().verdict() == verdict);

@@ -82,6 +82,7 @@ class ProofWindowTest {
             Fx.run(cancelOnStart::unsubscribe);
 
             window.click("#prove-claims");
+            awaitProver(window);
             window.until("the proof", () -> window.shows(".banner-good"));
             assertTrue(awaitVerdict(window).startsWith("Proved: 2 claims hold"));
             assertTrue(window.text("#proof-result .why-code").endsWith("--keep-maximum limit"));
@@ -93,6 +94,26 @@ class ProofWindowTest {
             window.setBound("limit", "3");
             assertTrue(Fx.call(() -> window.shows("#proof-outdated")));
             assertEquals(List.of(ClaimVerdict.PROVED, ClaimVerdict.PROVED), verdicts(window));
+        }
+    }
+
+    @Test
+    void falseAndVacuousClaimsQualifyTheVerdict() throws IOException {
+        var source =
+                TURNSTILE.replace(
+                        "record NeverNegative(",
+                        "record Alarm() implements Message {} record NeverNegative(Packet<Alarm>"
+                            + " alarm, ");
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            openProofTab(window, source);
+            window.click("#prove-WithinCapacity");
+            window.click("#prove-claims");
+
+            var verdict = awaitVerdict(window);
+            assertTrue(verdict.contains("A sampled state violates WithinCapacity"), verdict);
+            assertTrue(verdict.contains("NeverNegative held only vacuously"), verdict);
+            assertFalse(Fx.call(() -> window.shows(".banner-good")));
+            window.screenshot("proof-caveats");
         }
     }
 
@@ -261,6 +282,7 @@ class ProofWindowTest {
             window.click("#prove-NeverThree");
             window.click("#assume-lemmas");
             window.click("#prove-claims");
+            awaitProver(window);
             window.await(
                     window.model().claims().proof().stateProperty(),
                     state ->
@@ -281,7 +303,13 @@ class ProofWindowTest {
         window.clickTab("Proof");
     }
 
+    /// Waits for as long as a started proof runs.
+    static void awaitProver(OpenWindow window) {
+        Fx.awaitUntimed(window.model().claims().proof().isBusy(), isBusy -> !isBusy);
+    }
+
     private static String awaitVerdict(OpenWindow window) {
+        awaitProver(window);
         window.await(
                 window.model().claims().proof().stateProperty(), State.Finished.class::isInstance);
         return window.text("#proof-result .why-text");

@@ -294,19 +294,17 @@ public record ProofDocument(
 
     public Sentence verdictSentence() {
         return switch (proofReport.outcome()) {
-            case ProofOutcome.Proved _ ->
-                    Sentence.good(
-                            "Proved: ",
-                            describeProof()
-                                    + new LivenessSection(proofReport.findings()).caveats());
+            case ProofOutcome.Proved _ -> provedSentence();
             case ProofOutcome.Violated(var _, var search) -> describeViolation(search);
             case ProofOutcome.Conditional(var claimNames, var assumedNames) ->
                     Sentence.caution(
                             "Conditional: ",
                             "the obligations of %s hold, with %s assumed. This is not a proof; run prove without --assume-lemmas for one."
-                                    .formatted(
-                                            TextFormat.joinWithAnd(claimNames),
-                                            formatCount(assumedNames.size(), "other invariant")));
+                                            .formatted(
+                                                    TextFormat.joinWithAnd(claimNames),
+                                                    formatCount(
+                                                            assumedNames.size(), "other invariant"))
+                                    + ProofCaveats.of(proofReport).sentences());
             case ProofOutcome.NotInductive(var _, var instance, var _, var _) ->
                     Sentence.bad(
                             "Not inductive: ",
@@ -325,6 +323,17 @@ public record ProofDocument(
                             "the Z3 solver cannot be loaded, so nothing was proved. "
                                     + ProofOutcome.SolverUnavailable.REQUIREMENTS);
         };
+    }
+
+    private Sentence provedSentence() {
+        var caveats = ProofCaveats.of(proofReport);
+        var text =
+                describeProof()
+                        + new LivenessSection(proofReport.findings()).caveats()
+                        + caveats.sentences();
+        return caveats.needAttention()
+                ? Sentence.caution("Proved: ", text)
+                : Sentence.good("Proved: ", text);
     }
 
     private String inductionAdvice(Instance instance) {

@@ -1,0 +1,76 @@
+package dev.ironwright.invariants.internal.prove;
+
+import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.report.CheckWarnings;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Model;
+
+import java.util.List;
+import java.util.Set;
+
+/// The evidence against claims that a proof attempt met, which its verdict must not hide.
+///
+/// @param falseClaims the unrequested claims that a sampled state violates
+/// @param vacuousClaims the proved claims that the short check never evaluated, or that have a
+///     premise which was never true
+/// @param isCheckComplete whether that check explored all states at its bounds
+public record ProofCaveats(
+        List<String> falseClaims, List<String> vacuousClaims, boolean isCheckComplete) {
+    private static final Set<CheckWarnings.Kind> VACUITY_KINDS =
+            Set.of(CheckWarnings.Kind.NEVER_ASKED, CheckWarnings.Kind.PREMISE_NEVER_TRUE);
+
+    public static ProofCaveats of(ProofReport report) {
+        var check = report.findings().shortCheck();
+        return new ProofCaveats(
+                report.omittedClaims().keySet().stream().filter(report::isKnownToBeFalse).toList(),
+                check.map(it -> vacuousClaimsOf(report, it)).orElse(List.of()),
+                check.filter(it -> it.verdict() instanceof Verdict.Holds).isPresent());
+    }
+
+    /// Omits mere lemmas, which often state that a combination of packets does not exist.
+    private static List<String> vacuousClaimsOf(ProofReport report, Report check) {
+        var provedClaims =
+                Values.filter(
+                        check.instance().model().claims(),
+                        it -> report.provedClaims().contains(it.name()));
+        var mainClaims =
+                Values.filter(
+                        provedClaims,
+                        it ->
+                                !Model.isProofOnly(it.record())
+                                        || report.findings().theorem().contains(it));
+        var names = Values.map(mainClaims.isEmpty() ? provedClaims : mainClaims, ClaimType::name);
+        return CheckWarnings.of(check).stream()
+                .filter(it -> VACUITY_KINDS.contains(it.kind()))
+                .map(CheckWarnings.Warning::subjectName)
+                .filter(names::contains)
+                .distinct()
+                .toList();
+    }
+
+    /// An incomplete check may just have stopped before the states that a claim is about.
+    boolean needAttention() {
+        return !falseClaims.isEmpty() || (isCheckComplete && !vacuousClaims.isEmpty());
+    }
+
+    /// Returns the sentences for the verdict, each preceded by a space.
+    String sentences() {
+        var text = new StringBuilder();
+        if (!falseClaims.isEmpty()) {
+            text.append(
+                    " A sampled state violates %s.".formatted(TextFormat.joinWithAnd(falseClaims)));
+        }
+        if (!vacuousClaims.isEmpty()) {
+            text.append(
+                    " %s held only vacuously in %s check; see the warnings."
+                            .formatted(
+                                    TextFormat.joinWithAnd(vacuousClaims),
+                                    isCheckComplete ? "a bounded" : "an incomplete"));
+        }
+        return text.toString();
+    }
+}
