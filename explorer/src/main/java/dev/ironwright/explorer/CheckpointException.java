@@ -30,7 +30,7 @@ public final class CheckpointException extends RuntimeException {
     /// Returns the error for a checkpoint that does not match the current model.
     public static CheckpointException modelChanged(String changeDescription) {
         return ofChange(
-                "the model has changed since the checkpoint: %s. Undo the change, or start a new check in another folder."
+                "the model has changed since the checkpoint: %s. The checkpoint is kept in its folder. Undo the change, or start a new check in another folder."
                         .formatted(changeDescription));
     }
 

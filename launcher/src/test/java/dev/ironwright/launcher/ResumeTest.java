@@ -1,10 +1,13 @@
 package dev.ironwright.launcher;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.util.Objects.requireNonNull;
+
+import com.google.common.io.Resources;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -151,6 +154,26 @@ class ResumeTest {
         assertEquals(1223, run.json().get("distinctStates").getAsInt());
         assertEquals(6262, run.json().get("generatedStates").getAsInt());
         assertEquals(25, run.json().get("depth").getAsInt());
+    }
+
+    @Tag("integration")
+    @Test
+    void checkpointThatCannotBeResumedIsKept() throws IOException {
+        var copy = copyOf("saved-iron-rsl");
+        var first = Run.of("resume", copy.toString(), "--max-states=100", "--format=json");
+        assertTrue(first.unwrappedErr().contains("is kept in " + copy), first::err);
+        assertTrue(
+                first.unwrappedErr().contains("starts again in " + copy.resolve("restarted")),
+                first::err);
+
+        var second = Run.of("resume", copy.toString(), "--max-states=1", "--format=json");
+        assertTrue(second.json().get("distinctStates").getAsInt() >= 100, second::out);
+        assertEquals(151, Run.of("check", "iron-rsl", "--checkpoint", copy.toString()).exit());
+        for (var name : List.of("manifest", "journal", "states")) {
+            var original = Resources.getResource(ResumeTest.class, "saved-iron-rsl/" + name);
+            assertArrayEquals(
+                    Resources.toByteArray(original), Files.readAllBytes(copy.resolve(name)), name);
+        }
     }
 
     @Test

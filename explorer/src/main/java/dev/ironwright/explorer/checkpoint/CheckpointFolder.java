@@ -59,11 +59,16 @@ public final class CheckpointFolder implements AutoCloseable {
         this.journalFile = journalFile;
     }
 
+    /// Returns true if a search has saved a checkpoint in the folder.
+    public static boolean hasCheckpoint(Path folder) {
+        return Files.exists(manifestPath(folder));
+    }
+
     /// Opens a folder for a new search.
     ///
     /// @throws CheckpointException if it already contains a checkpoint
     public static CheckpointFolder create(Path folder) {
-        if (Files.exists(manifestPath(folder))) {
+        if (hasCheckpoint(folder)) {
             throw new CheckpointException(
                     ("%s already contains a checkpoint. Continue with ./ironwright"
                                     + " resume %s, or overwrite it with --force.")

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.function.LongUnaryOperator;
 
 /// Collects the violations, deadlocks, reached goals and model errors that search workers find.
@@ -179,15 +180,18 @@ public final class SearchFindings {
     }
 
     /// Restores the findings that [#encodeForCheckpoint] encoded.
-    public synchronized void restore(ImmutableLongArray savedFindings) {
+    ///
+    /// @param toClaimIndex converts a saved claim index to the claim's current index
+    public synchronized void restore(
+            ImmutableLongArray savedFindings, IntUnaryOperator toClaimIndex) {
         reachedGoalBits = savedFindings.get(0);
         if (savedFindings.get(1) != ABSENT_MARKER) {
-            restoreViolation(savedFindings, 1);
+            restoreViolation(savedFindings, 1, toClaimIndex);
         }
         for (int offset = SAVED_GOALS_OFFSET + stateNumberByGoal.length;
                 offset < savedFindings.length();
                 offset += 3) {
-            restoreViolation(savedFindings, offset);
+            restoreViolation(savedFindings, offset, toClaimIndex);
         }
         deadlockStateNumber =
                 Optional.of(savedFindings.get(4))
@@ -197,8 +201,9 @@ public final class SearchFindings {
         }
     }
 
-    private void restoreViolation(ImmutableLongArray savedFindings, int offset) {
-        int claimIndex = (int) savedFindings.get(offset);
+    private void restoreViolation(
+            ImmutableLongArray savedFindings, int offset, IntUnaryOperator toClaimIndex) {
+        int claimIndex = toClaimIndex.applyAsInt((int) savedFindings.get(offset));
         violationsByClaim.put(
                 claimIndex,
                 new Violation(

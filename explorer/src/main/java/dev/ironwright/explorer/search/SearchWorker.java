@@ -237,8 +237,9 @@ public class SearchWorker {
         try {
             if (successorFinder.findTransitions(
                     chunk, stateIndex, parentStates[parentIndex], enabledTransitions)) {
-                generateSuccessors(
-                        parentIndex, chunk.fingerprint(stateIndex), chunk.sleepSetOf(stateIndex));
+                // A checkpoint has sleep sets even if the edited model no longer allows them.
+                long sleepSet = usesSleepSets ? chunk.sleepSetOf(stateIndex) : 0;
+                generateSuccessors(parentIndex, chunk.fingerprint(stateIndex), sleepSet);
             }
         } catch (MistakeException e) {
             recordFailure(e, parentIndex, -1);

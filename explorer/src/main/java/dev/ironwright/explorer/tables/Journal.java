@@ -84,6 +84,23 @@ public final class Journal {
         int lengthInWords() {
             return (clockTick == ActionTicks.ANY_TICK ? 2 : 3) + resultHashes.length();
         }
+
+        /// Returns this entry without the evaluations of disabled actions, which assign no ids.
+        Entry withoutDisabledActions() {
+            int actionCount = resultHashes.length() - 1;
+            var hashes = ImmutableLongArray.builder();
+            hashes.addAll(
+                    resultHashes.stream().limit(actionCount).filter(hash -> hash != DISABLED_HASH));
+            // The overall result of a symmetry check is only its number of evaluations.
+            hashes.add(entryKind == EntryKind.SYMMETRY_CHECK ? 0 : resultHashes.get(actionCount));
+            return new Entry(
+                    entryKind,
+                    clockTick,
+                    firstArgument,
+                    secondArgument,
+                    thirdArgument,
+                    hashes.build());
+        }
     }
 
     /// Appends journal entries for the actions that read one particular clock value.
@@ -96,6 +113,9 @@ public final class Journal {
                 int thirdArgument,
                 long resultHash);
     }
+
+    /// The result hash of an action without outcomes.
+    static final long DISABLED_HASH = 0;
 
     /// Marks an entry that ends with an extra word, its tick.
     private static final long HAS_TICK_FLAG = Long.MIN_VALUE;
@@ -173,6 +193,7 @@ public final class Journal {
 
     /// Adds a cell's result hash to the next entry.
     void addActionResult(LocalCell actionResult, long outcomeHash) {
+        assert !actionResult.moves().isEmpty() || outcomeHash == DISABLED_HASH;
         assert Thread.holdsLock(tablesLock);
         if (isRecording) {
             if (pendingHashCount == 0) {

@@ -42,11 +42,23 @@ final class JournalReplay {
             var savedEntry = encodedJournal.subArray(offset, offset + entry.lengthInWords());
             replayEntry(entry);
             var replayedEntry = transitionTables.journal().drain();
-            if (!replayedEntry.equals(savedEntry)) {
+            if (!replayedEntry.equals(savedEntry) && !hasSameSteps(entry, replayedEntry)) {
                 throw CheckpointException.modelChanged(describeDifference(entry, replayedEntry));
             }
             offset += entry.lengthInWords();
         }
+    }
+
+    /// Returns true if the replay differs only in actions that are disabled, such as added ones.
+    private static boolean hasSameSteps(Entry savedEntry, ImmutableLongArray replayedWords) {
+        if (replayedWords.isEmpty()) {
+            return false;
+        }
+        var replayedEntry = Journal.decodeEntry(replayedWords, 0);
+        return replayedEntry.lengthInWords() == replayedWords.length()
+                && replayedEntry
+                        .withoutDisabledActions()
+                        .equals(savedEntry.withoutDisabledActions());
     }
 
     private void replayEntry(Entry entry) {
@@ -133,10 +145,18 @@ final class JournalReplay {
     /// recorded in the journal.
     private String describeFirstDifference(Entry entry, ImmutableLongArray replayedEntry) {
         var actionResults = transitionTables.journal().lastActionResults();
-        var savedHashes = entry.resultHashes();
-        for (int i = 0; i < actionResults.size(); i++) {
-            if (i >= savedHashes.length() || savedHashes.get(i) != replayedEntry.get(2 + i)) {
-                return describeChangedResult(actionResults.get(i));
+        // Added actions shift the others, so that only the enabled ones can be paired.
+        boolean hasSameActions = entry.lengthInWords() == replayedEntry.length();
+        var savedHashes = (hasSameActions ? entry : entry.withoutDisabledActions()).resultHashes();
+        int savedIndex = 0;
+        for (int i = 0; i < actionResults.size() && 2 + i < replayedEntry.length(); i++) {
+            long replayedHash = replayedEntry.get(2 + i);
+            if (hasSameActions || replayedHash != Journal.DISABLED_HASH) {
+                if (savedIndex == savedHashes.length()
+                        || savedHashes.get(savedIndex) != replayedHash) {
+                    return describeChangedResult(actionResults.get(i));
+                }
+                savedIndex++;
             }
         }
         return "the actions or their order differ";

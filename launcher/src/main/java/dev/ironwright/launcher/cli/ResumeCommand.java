@@ -19,14 +19,17 @@ import dev.ironwright.protocols.loader.Library;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /// The `resume` command, which continues a check from its checkpoint. If the protocol has
-/// changed incompatibly, a built-in one is checked from the start, and a user's own causes an
-/// error.
+/// changed incompatibly, a built-in one is checked from the start in a subfolder, and a user's
+/// own causes an error. The checkpoint is kept in both cases.
 final class ResumeCommand implements Command {
 
     static final String SUMMARY = "Resumes a check from its checkpoint.";
+
+    private static final String RESTART_FOLDER_NAME = "restarted";
 
     @Override
     public CommandSpec commandSpec() {
@@ -86,6 +89,14 @@ final class ResumeCommand implements Command {
         if (ClusterProcess.needsChildJvm(effectiveOptions)) {
             return new ClusterProcess(console).run("resume", parsedOptions, effectiveOptions);
         }
+        return resume(checkpointFolder, savedArguments, effectiveOptions, console);
+    }
+
+    private static ExitCode resume(
+            Path checkpointFolder,
+            List<String> savedArguments,
+            ParsedOptions effectiveOptions,
+            Console console) {
         var checkRequest = CheckArguments.of(effectiveOptions);
         var resumedRequest =
                 checkRequest.resumingFrom(checkpointFolder, savedArguments, effectiveOptions);
@@ -98,15 +109,25 @@ final class ResumeCommand implements Command {
                             .isEmpty()) {
                 throw e;
             }
-            console.printErr(
-                    ("The built-in model %s has changed since the checkpoint, so the"
-                                    + " search starts again.")
-                            .formatted(savedArguments.getFirst()));
-            return CheckCommand.run(
-                    checkRequest.restartingIn(checkpointFolder, savedArguments, effectiveOptions),
-                    effectiveOptions,
-                    console);
         }
+        var restartFolder = checkpointFolder.resolve(RESTART_FOLDER_NAME);
+        console.printErr(
+                "The built-in model %s has changed, so its checkpoint cannot be resumed."
+                        .formatted(savedArguments.getFirst()));
+        console.printErr(
+                "The checkpoint is kept in %s, for the version that wrote it."
+                        .formatted(checkpointFolder));
+        if (CheckpointFolder.hasCheckpoint(restartFolder)) {
+            console.printErr(
+                    "The search continues from the newer checkpoint in %s."
+                            .formatted(restartFolder));
+            return resume(restartFolder, savedArguments, effectiveOptions, console);
+        }
+        console.printErr("The search starts again in %s.".formatted(restartFolder));
+        return CheckCommand.run(
+                checkRequest.restartingIn(restartFolder, savedArguments, effectiveOptions),
+                effectiveOptions,
+                console);
     }
 
     /// Returns a model argument without its `:variant` suffix.

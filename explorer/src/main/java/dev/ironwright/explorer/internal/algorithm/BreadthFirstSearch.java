@@ -311,19 +311,20 @@ final class BreadthFirstSearch implements SearchAlgorithm {
                 pool.callAndWait(
                         () -> checkpointSource.restoreStates(stateLog, chunkConsumer),
                         this::pollLimitsAndProgress));
+        var savedCounts = savedManifest.counts();
         if (checkpointSource.needsRecheck()) {
             var recheck = new CheckpointRecheck(context, reduction, visitedStates, stateLog);
-            recheck.run(
-                    savedManifest,
-                    initialStates,
-                    pool,
-                    this::isWithinLimits,
-                    this::pollLimitsAndProgress);
+            savedCounts =
+                    recheck.run(
+                            savedManifest,
+                            initialStates,
+                            pool,
+                            this::isWithinLimits,
+                            this::pollLimitsAndProgress);
         }
-        var savedCounts = savedManifest.counts();
         distinctInitialStates = savedCounts.distinctInitialStates();
         nanosBeforeResume = savedCounts.elapsedNanos();
-        findings.restore(savedCounts.encodedFindings());
+        findings.restore(savedCounts.encodedFindings(), claimIndex -> claimIndex);
         workers.getFirst().restoreCounters(savedCounts);
         workers.forEach(SearchWorker::assumeUncheckedParents);
         frontier = new Frontier(stateLog, savedManifest.searchPosition().currentLevel());

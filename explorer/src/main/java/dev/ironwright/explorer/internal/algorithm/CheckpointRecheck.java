@@ -2,6 +2,7 @@ package dev.ironwright.explorer.internal.algorithm;
 
 import dev.ironwright.explorer.CheckpointException;
 import dev.ironwright.explorer.checkpoint.Manifest;
+import dev.ironwright.explorer.checkpoint.SearchIdentity;
 import dev.ironwright.explorer.ids.StableHash;
 import dev.ironwright.explorer.search.CoverageCounters;
 import dev.ironwright.explorer.search.Frontier;
@@ -11,6 +12,7 @@ import dev.ironwright.explorer.search.SearchFindings;
 import dev.ironwright.explorer.search.SearchWorker;
 import dev.ironwright.explorer.search.StateSink;
 import dev.ironwright.explorer.search.WorkerPool;
+import dev.ironwright.explorer.search.WorkerTotals;
 import dev.ironwright.explorer.store.ChunkLog;
 import dev.ironwright.explorer.store.FingerprintSet;
 import dev.ironwright.explorer.store.StateChunk;
@@ -22,7 +24,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Verifies that the current model yields the states and findings of a local checkpoint.
 ///
@@ -53,25 +56,26 @@ final class CheckpointRecheck implements StateSink {
         findings = context.newFindings();
     }
 
+    /// Returns the checkpoint's counts and findings, indexed by the current actions and claims.
+    ///
     /// @throws dev.ironwright.explorer.CheckpointException if the results differ
     /// @throws LimitReachedException if `shouldContinue` returns false
-    void run(
+    Manifest.SearchCounts run(
             Manifest savedManifest,
             List<int[]> initialStates,
             WorkerPool pool,
             BooleanSupplier shouldContinue,
             Runnable progressCallback) {
-        pool.runAndWait(() -> addInitialStates(initialStates), progressCallback);
+        var workers =
+                Stream.generate(() -> newWorker(findings)).limit(context.plan().workers()).toList();
+        var initialCounters = workers.getFirst().coverageCounters();
+        pool.runAndWait(() -> addInitialStates(initialStates, initialCounters), progressCallback);
         var savedChunks = new Frontier(stateLog, 0, stateLog.chunkCount());
         int expandedChunkCount = savedManifest.searchPosition().currentLevel().nextChunk();
-        var tasks =
-                IntStream.range(0, context.plan().workers())
-                        .mapToObj(_ ->
-                                pool.submit(() ->
-                                        reexpandChunks(
-                                                savedChunks, expandedChunkCount, shouldContinue)))
-                        .toList();
-        var workers = tasks.stream().map(task -> pool.await(task, progressCallback)).toList();
+        UnaryOperator<SearchWorker> expansion =
+                worker -> reexpandChunks(worker, savedChunks, expandedChunkCount, shouldContinue);
+        var tasks = workers.stream().map(it -> pool.submit(() -> expansion.apply(it))).toList();
+        var _ = pool.awaitAll(tasks, progressCallback);
         findings.modelFailure()
                 .ifPresent(failure -> {
                     throw CheckpointException.modelChanged(failure.modelError().what());
@@ -79,18 +83,23 @@ final class CheckpointRecheck implements StateSink {
         if (!savedChunks.isExhausted()) {
             throw new LimitReachedException();
         }
+        var savedCounts = savedManifest.counts();
+        var savedFindings = decodeFindings(savedManifest);
         pool.runAndWait(
-                () -> requireSameResults(savedManifest.counts(), workers), progressCallback);
+                () -> requireSameResults(savedCounts, savedFindings, workers), progressCallback);
+        return new CheckpointCountCollector(transitionTables, workers)
+                .collectCounts(
+                        savedCounts.distinctInitialStates(),
+                        savedCounts.elapsedNanos(),
+                        new WorkerTotals(transitionTables, context.claimMonitor(), workers),
+                        savedFindings);
     }
 
-    private void addInitialStates(List<int[]> initialStates) {
+    private void addInitialStates(List<int[]> initialStates, CoverageCounters counters) {
         reduction.validateInitialStates(initialStates);
         var initialStateFilter =
                 new InitialStateFilter(
-                        transitionTables,
-                        context.claimMonitor(),
-                        findings,
-                        new CoverageCounters(transitionTables));
+                        transitionTables, context.claimMonitor(), findings, counters);
         for (int i = 0; i < initialStates.size(); i++) {
             var state = reduction.representativeState(initialStates.get(i));
             long stateKey = reduction.visitedSetKey(state, transitionTables);
@@ -102,8 +111,10 @@ final class CheckpointRecheck implements StateSink {
     }
 
     private SearchWorker reexpandChunks(
-            Frontier savedChunks, int expandedChunkCount, BooleanSupplier shouldContinue) {
-        var worker = newWorker(findings);
+            SearchWorker worker,
+            Frontier savedChunks,
+            int expandedChunkCount,
+            BooleanSupplier shouldContinue) {
         var state = new int[transitionTables.width()];
         for (var chunk = savedChunks.takeNextChunk();
                 chunk != null;
@@ -135,20 +146,25 @@ final class CheckpointRecheck implements StateSink {
         return worker;
     }
 
-    private void requireSameResults(Manifest.SearchCounts savedCounts, List<SearchWorker> workers) {
-        reduction.verifyAssumptions();
+    private SearchFindings decodeFindings(Manifest savedManifest) {
+        var encodedFindings = savedManifest.counts().encodedFindings();
         var savedFindings = context.newFindings();
+        int extraViolationWords =
+                encodedFindings.length() - savedFindings.encodeForCheckpoint().length();
         requireUnchanged(
-                savedCounts.encodedFindings().length()
-                        >= savedFindings.encodeForCheckpoint().length(),
-                "the goals differ");
-        requireUnchanged(
-                (savedCounts.encodedFindings().length()
-                                        - savedFindings.encodeForCheckpoint().length())
-                                % 3
-                        == 0,
-                "the goals differ");
-        savedFindings.restore(savedCounts.encodedFindings());
+                extraViolationWords >= 0 && extraViolationWords % 3 == 0, "the goals differ");
+        savedFindings.restore(
+                encodedFindings,
+                SearchIdentity.claimIndexMapping(
+                        savedManifest.searchProperties(), transitionTables.instance().model()));
+        return savedFindings;
+    }
+
+    private void requireSameResults(
+            Manifest.SearchCounts savedCounts,
+            SearchFindings savedFindings,
+            List<SearchWorker> workers) {
+        reduction.verifyAssumptions();
         boolean hasSameStates = stateHashDifference.sum() == 0;
         requireSameFindings(savedFindings);
         requireUnchanged(

@@ -66,10 +66,9 @@ public record CheckArguments(
         return withCheckpoints(savedCheckpoints);
     }
 
-    /// Discards an incompatible checkpoint, and restarts in its folder.
+    /// Starts a saved search again, in a folder that has no checkpoint.
     public CheckArguments restartingIn(
             Path checkpointFolder, List<String> savedArguments, ParsedOptions options) {
-        CheckpointFolder.deleteCheckpoint(checkpointFolder);
         return withCheckpoints(
                 new Checkpoints(
                         checkpointFolder,
