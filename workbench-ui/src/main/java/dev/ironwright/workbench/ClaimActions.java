@@ -86,7 +86,11 @@ public final class ClaimActions {
 
     /// Checks every claim, using a single search if that decides them all.
     public void checkAllClaims() {
-        checkClaims(claimsPage.rowsProperty().get().stream().map(ClaimRow::name).toList());
+        withSavedModel(model -> {
+            claimsPage.showClaims(model); // Reloading may have added or removed claims.
+            checkClaims(
+                    model, claimsPage.rowsProperty().get().stream().map(ClaimRow::name).toList());
+        });
     }
 
     /// Decides whether the chosen invariants are inductive.

@@ -151,6 +151,7 @@ public final class WorkbenchViewModel {
     private void subscribeToChanges() {
         source.compilationStateProperty().subscribe(this::onModelStateChanged);
         source.hasUnsavedChangesProperty().subscribe(this::onDirtyChanged);
+        source.setOnInputsChanged(searchRun::markOutdated);
         Runnable updateEdited =
                 () ->
                         claims.setSourceEdited(

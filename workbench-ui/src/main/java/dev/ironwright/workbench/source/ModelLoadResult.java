@@ -4,28 +4,28 @@ import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.ModelInputs;
 import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.source.SourceDiagnostic.Severity;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /// The result of loading and compiling a model.
 ///
 /// @param saveLocation the file or folder to save to, or empty for a read-only model
-/// @param dependencies other files to watch for changes
+/// @param inputs the files as they were before the load, or empty for a built-in model
 record ModelLoadResult(
         Optional<Path> saveLocation,
         List<FileSnapshot> fileSnapshots,
-        DependencyFiles dependencies,
+        Optional<ModelInputs> inputs,
         CompilationState compilationState,
         List<SourceDiagnostic> problems) {
 
@@ -35,26 +35,23 @@ record ModelLoadResult(
     }
 
     /// Loads a model. The result includes its source even if that does not compile.
-    static ModelLoadResult loadModel(String modelNameOrPath, Supplier<Loaded> modelSupplier)
-            throws IOException {
+    static ModelLoadResult loadModel(
+            String modelNameOrPath, BackendServices.ModelLoader modelLoader) throws IOException {
         var saveLocation = saveLocation(modelNameOrPath);
         // Read before compiling, so that the next poll detects changes made meanwhile.
         var fileSnapshots =
                 saveLocation.isPresent()
                         ? FileSnapshot.readAll(saveLocation.get())
                         : List.<FileSnapshot>of();
-        var initialDependencies = DependencyFiles.of(modelNameOrPath, fileSnapshots, List.of());
+        var inputs = ModelInputs.of(modelNameOrPath, modelLoader.classPathOf(modelNameOrPath));
         try {
-            var loadedModel = modelSupplier.get();
+            var loadedModel = modelLoader.open(modelNameOrPath);
             var snapshots = saveLocation.isPresent() ? fileSnapshots : sourceSnapshots(loadedModel);
-            var dependencies =
-                    DependencyFiles.of(
-                            modelNameOrPath, fileSnapshots, loadedModel.sources().files());
             var compilationState = new CompilationState.Ready(loadedModel);
             return new ModelLoadResult(
                     saveLocation,
                     snapshots,
-                    dependencies,
+                    inputs,
                     compilationState,
                     SourceDiagnostic.warningsOf(loadedModel));
         } catch (LoadException e) {
@@ -62,20 +59,10 @@ record ModelLoadResult(
                     e.diagnostics().stream()
                             .map(diagnostic -> SourceDiagnostic.of(Severity.ERROR, diagnostic))
                             .toList();
-            // The errors may be in other files of the project, whose repair must trigger a reload.
-            var filesWithErrors =
-                    e.diagnostics().stream()
-                            .map(diagnostic -> new SourceFile(diagnostic.file(), ""))
-                            .toList();
-            var watchedFileHashes =
-                    new HashMap<>(
-                            DependencyFiles.of(modelNameOrPath, fileSnapshots, filesWithErrors)
-                                    .changeHashesByFile());
-            watchedFileHashes.putAll(initialDependencies.changeHashesByFile());
             return new ModelLoadResult(
                     saveLocation,
                     fileSnapshots,
-                    new DependencyFiles(watchedFileHashes),
+                    inputs,
                     new CompilationState.LoadFailed(errorMessage(e)),
                     problems);
         } catch (MistakeException e) {
@@ -88,7 +75,7 @@ record ModelLoadResult(
             return new ModelLoadResult(
                     saveLocation,
                     fileSnapshots,
-                    initialDependencies,
+                    inputs,
                     new CompilationState.LoadFailed(errorMessage(e)),
                     problems);
         }

@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.source;
 
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.ModelInputs;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.workbench.services.BackendServices;
@@ -35,7 +36,9 @@ public final class SourceViewModel {
     private final ReadOnlyObjectWrapper<Optional<Path>> saveLocation =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private List<SourceDiagnostic> savedTextDiagnostics = List.of();
-    private DependencyFiles dependencies = DependencyFiles.NONE;
+    private Optional<ModelInputs> loadedInputs = Optional.empty();
+    private Optional<ModelInputs> polledInputs = Optional.empty();
+    private Runnable onInputsChanged = () -> {};
     private Optional<Consumer<Loaded>> pendingOnModelReady = Optional.empty();
     private final CodeAssistance codeAssistance;
 
@@ -115,7 +118,7 @@ public final class SourceViewModel {
         codeAssistance.reset();
         pendingOnModelReady = Optional.empty();
         modelNameOrPath.set(modelToLoad);
-        dependencies = DependencyFiles.NONE;
+        setLoadedInputs(Optional.empty());
         compile(loadResult -> {
             saveLocation.set(loadResult.saveLocation());
             openFiles.openSnapshots(loadResult.fileSnapshots());
@@ -128,7 +131,7 @@ public final class SourceViewModel {
     /// @param onRestored runs once the edits are in the editor
     public void restoreBackup(UnsavedEdits backup, Runnable onRestored) {
         modelNameOrPath.set(backup.modelNameOrPath());
-        dependencies = DependencyFiles.NONE;
+        setLoadedInputs(Optional.empty());
         compile(loadResult -> {
             // Set the location even if the file was deleted, so that it can be saved again.
             saveLocation.set(Optional.of(Path.of(backup.modelNameOrPath())));
@@ -146,13 +149,32 @@ public final class SourceViewModel {
         var modelToLoad = modelNameOrPath.get();
         compilationState.set(new CompilationState.Compiling());
         compileJob.start(
-                () -> ModelLoadResult.loadModel(modelToLoad, () -> modelLoader.open(modelToLoad)),
+                () -> ModelLoadResult.loadModel(modelToLoad, modelLoader),
                 loadResult -> {
-                    dependencies = loadResult.dependencies();
+                    setLoadedInputs(loadResult.inputs());
                     onCompiled.accept(loadResult);
                     runPendingCallback();
                 },
                 this::reportLoadFailure);
+    }
+
+    /// Sets the action to run when the open model is loaded again from changed files.
+    public void setOnInputsChanged(Runnable action) {
+        onInputsChanged = action;
+    }
+
+    private void setLoadedInputs(Optional<ModelInputs> inputs) {
+        polledInputs = inputs;
+        if (haveInputsChanged()) {
+            onInputsChanged.run();
+        }
+        loadedInputs = inputs;
+    }
+
+    private boolean haveInputsChanged() {
+        return loadedInputs.isPresent()
+                && polledInputs.isPresent()
+                && !polledInputs.get().hasSameContent(loadedInputs.get());
     }
 
     private void runPendingCallback() {
@@ -175,18 +197,19 @@ public final class SourceViewModel {
         }
     }
 
-    /// Checks in the background whether the open files or their dependencies have changed on
+    /// Checks in the background whether the open files or the model's inputs have changed on
     /// disk.
     ///
     /// @param onChecked receives true if any file changed; not called if a newer load or check
     /// has started meanwhile
     private void checkDiskForChanges(Consumer<Boolean> onChecked) {
         var savePath = saveLocation.get();
-        var previousDependencies = dependencies;
-        if (savePath.isEmpty() && previousDependencies.equals(DependencyFiles.NONE)) {
+        var previousInputs = polledInputs;
+        if (savePath.isEmpty() && previousInputs.isEmpty()) {
             onChecked.accept(false);
             return;
         }
+        var classPath = modelLoader.classPathOf(modelNameOrPath.get());
         pendingPollCount++;
         var isRunStillCurrent = compileJob.isRunStillCurrent();
         int pollNumber = ++pollCount;
@@ -196,16 +219,15 @@ public final class SourceViewModel {
                                 savePath.isPresent()
                                         ? FileSnapshot.readAll(savePath.get())
                                         : List.of(),
-                                previousDependencies.withCurrentHashes()),
+                                previousInputs.map(inputs -> inputs.refresh(classPath))),
                 diskState -> {
                     pendingPollCount--;
                     if (isRunStillCurrent.getAsBoolean() && pollNumber == pollCount) {
                         boolean filesChanged =
                                 savePath.isPresent()
                                         && openFiles.syncWithDisk(diskState.fileSnapshots());
-                        onChecked.accept(
-                                filesChanged
-                                        || !diskState.dependencies().equals(previousDependencies));
+                        polledInputs = diskState.inputs();
+                        onChecked.accept(filesChanged || haveInputsChanged());
                     }
                 },
                 failure -> {
@@ -214,7 +236,7 @@ public final class SourceViewModel {
                 });
     }
 
-    private record DiskState(List<FileSnapshot> fileSnapshots, DependencyFiles dependencies) {}
+    private record DiskState(List<FileSnapshot> fileSnapshots, Optional<ModelInputs> inputs) {}
 
     /// Reloads and recompiles the model, keeping the same file displayed.
     private void reload(Consumer<Loaded> onModelReady) {

@@ -1,5 +1,8 @@
 package dev.ironwright.launcher.cli.check;
 
+import com.google.common.base.Stopwatch;
+
+import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -16,13 +19,13 @@ import java.util.stream.Stream;
 
 /// Implements `check --watch`: repeats a check in this JVM whenever a file of the model is saved.
 record CheckWatcher(ParsedOptions options, Console console) {
-    private static final long POLL_MILLIS = 40;
+    private static final long MIN_POLL_MILLIS = 40;
+    private static final long MAX_POLL_MILLIS = 500;
 
     /// Runs until the user interrupts it, or standard output is closed.
     ExitCode run() {
         rejectUnsupportedOptions();
-        var arguments = CheckArguments.of(options);
-        var model = arguments.modelChoice();
+        var model = CheckArguments.of(options).modelChoice();
         var changes =
                 ModelFileChanges.of(model.modelName(), model.classPath())
                         .orElseThrow(() ->
@@ -37,7 +40,7 @@ record CheckWatcher(ParsedOptions options, Console console) {
                     .name("watching")
                     .start(() -> pollUntilSaved(changes, saved));
             try {
-                if (!checkOnce(arguments, saved) || !awaitSave(saved)) {
+                if (!checkOnce(saved) || !awaitSave(saved)) {
                     return ExitCode.INTERRUPTED;
                 }
             } finally {
@@ -62,10 +65,18 @@ record CheckWatcher(ParsedOptions options, Console console) {
         }
     }
 
-    private static void pollUntilSaved(ModelFileChanges changes, CompletableFuture<Boolean> saved) {
+    private void pollUntilSaved(ModelFileChanges changes, CompletableFuture<Boolean> saved) {
         try {
+            var pollTime = Stopwatch.createStarted();
             while (!saved.isDone() && !changes.poll()) {
-                Thread.sleep(POLL_MILLIS);
+                // A large project is polled less often, to leave the processor to the search.
+                Thread.sleep(
+                        Math.clamp(
+                                4 * pollTime.elapsed().toMillis(),
+                                MIN_POLL_MILLIS,
+                                MAX_POLL_MILLIS));
+                pollTime.reset().start();
+                changes.setClassPath(ClassPathOption.listEntries(options));
             }
             saved.complete(true);
         } catch (InterruptedException | RuntimeException | Error e) {
@@ -74,9 +85,10 @@ record CheckWatcher(ParsedOptions options, Console console) {
     }
 
     /// Prints the result or the error of one check. Returns false if no other should follow.
-    private boolean checkOnce(CheckArguments arguments, CompletableFuture<Boolean> saved) {
+    private boolean checkOnce(CompletableFuture<Boolean> saved) {
         InterruptHandler.removeStopAction();
         try {
+            var arguments = CheckArguments.of(options); // Expands wildcards again.
             var exitCode =
                     TerminalRunner.runUntil(
                             saved, () -> CheckCommand.run(arguments, options, console));

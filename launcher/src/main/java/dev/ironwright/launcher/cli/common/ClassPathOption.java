@@ -8,6 +8,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -55,10 +56,7 @@ public final class ClassPathOption {
     /// Returns the entries as absolute paths, with wildcards expanded.
     public static List<Path> parseEntries(ParsedOptions options) {
         var entries = new ArrayList<Path>();
-        for (var entry :
-                Splitter.on(File.pathSeparatorChar)
-                        .omitEmptyStrings()
-                        .split(options.stringValue(NAME).orElse(""))) {
+        for (var entry : splitEntries(options)) {
             try {
                 for (var path : expandWildcard(entry)) {
                     if (!Files.isDirectory(path)) {
@@ -74,6 +72,25 @@ public final class ClassPathOption {
             }
         }
         return entries;
+    }
+
+    /// Like [#parseEntries], but accepts entries that are missing or partly written.
+    public static List<Path> listEntries(ParsedOptions options) {
+        var entries = new ArrayList<Path>();
+        for (var entry : splitEntries(options)) {
+            try {
+                expandWildcard(entry).forEach(it -> entries.add(it.toAbsolutePath().normalize()));
+            } catch (IOException | UncheckedIOException _) {
+                // A build has removed the folder, so the wildcard matches no jar.
+            }
+        }
+        return entries;
+    }
+
+    private static Iterable<String> splitEntries(ParsedOptions options) {
+        return Splitter.on(File.pathSeparatorChar)
+                .omitEmptyStrings()
+                .split(options.stringValue(NAME).orElse(""));
     }
 
     /// Returns the option's value in a form that is independent of the working directory.

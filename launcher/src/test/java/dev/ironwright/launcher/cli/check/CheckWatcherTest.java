@@ -12,10 +12,14 @@ import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
 import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.protocols.loader.ModelFileChanges;
+import dev.ironwright.protocols.loader.ModelJar;
+import dev.ironwright.protocols.loader.SourceFile;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +133,27 @@ class CheckWatcherTest {
         saveSize("4");
         await("The check was cancelled.");
         await("4 distinct states");
+        await("Watching for changes");
+    }
+
+    @Tag("integration")
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "replaces an open jar")
+    void checksAgainWhenAJarIsAddedOrReplaced() throws Exception {
+        var libraries = Files.createDirectory(folder.resolve("jars"));
+        saveSize("lib.Limit.get()");
+        String[] arguments = {"check", saveModel(), "--watch", "--class-path", libraries + "/*"};
+        executor.execute(() -> Main.run(arguments, output, output));
+        await("package lib does not exist");
+        for (int size : List.of(3, 4)) {
+            var source =
+                    "package lib; public class Limit { public static int get() { return %d; } }"
+                            .formatted(size);
+            var jar = new ByteArrayOutputStream();
+            ModelJar.write(List.of(new SourceFile("Limit.java", source)), jar);
+            Files.write(libraries.resolve("limit.jar"), jar.toByteArray());
+            await(size + " distinct states");
+        }
         await("Watching for changes");
     }
 

@@ -1,6 +1,8 @@
 package dev.ironwright.protocols.generator;
 
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.internal.source.ClassPath;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -10,8 +12,10 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.TreeMap;
 
-/// Computes the cache key of generated code from the model's sources and the generator's build.
+/// Computes the cache key of generated code from the model's sources and libraries, and the
+/// generator's build.
 final class GeneratedCodeCacheKey {
 
     private static final int KEY_HEX_DIGITS = 16;
@@ -24,6 +28,14 @@ final class GeneratedCodeCacheKey {
             for (var file : compiledModel.sources().files()) {
                 sha256Digest.update(
                         (file.name() + "\0" + file.text() + "\0").getBytes(StandardCharsets.UTF_8));
+            }
+            for (var library :
+                    ClassPath.withManifestEntries(Loader.classPath(compiledModel.model()))) {
+                if (Files.exists(library)) {
+                    new TreeMap<>(ClassPath.classFilesIn(library))
+                            .values()
+                            .forEach(sha256Digest::update);
+                }
             }
             sha256Digest.update(generatorBuildId().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(sha256Digest.digest()).substring(0, KEY_HEX_DIGITS);

@@ -50,6 +50,10 @@ public final class Generator {
     public static GeneratedProject generate(Loaded compiledModel) {
         var cacheKey =
                 new ModelKey(compiledModel.name(), List.copyOf(compiledModel.sources().files()));
+        if (!Loader.classPath(compiledModel.model()).isEmpty()) {
+            // A library may be rebuilt while the sources stay the same.
+            return generate(cacheKey.modelName, compiledModel.model(), cacheKey.sourceFiles);
+        }
         var cachedProject = PROJECT_CACHE.getIfPresent(cacheKey);
         if (cachedProject != null) {
             return cachedProject;

@@ -102,7 +102,7 @@ public final class Loader {
 
     /// Returns `nameSuffix` if it is to be read as the name of a variant, which is a patch to
     /// the model. Returns empty if it instead names a class in the file at `path`.
-    private static Optional<String> variantSuffix(Path path, Optional<String> nameSuffix) {
+    static Optional<String> variantSuffix(Path path, Optional<String> nameSuffix) {
         return nameSuffix.filter(suffixName ->
                 SourceReader.readVariants(path).stream()
                                 .anyMatch(file ->

@@ -11,6 +11,7 @@ import dev.ironwright.protocols.loader.internal.source.SourceOutline;
 import dev.ironwright.protocols.loader.internal.source.SourceTree;
 import dev.ironwright.protocols.loader.internal.source.VariantPatch;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,6 +128,11 @@ final class ModelFiles {
                                         || protocolFiles.contains(file)
                                         || sourceTree.inheritsFromAny(
                                                 file, MODEL_ELEMENT_SUPERTYPES));
+    }
+
+    /// See [SourceTree#searchedFolders].
+    Set<Path> searchedFolders() {
+        return sourceTree.searchedFolders();
     }
 
     List<Diagnostic> warnings() {

@@ -89,6 +89,11 @@ public final class SourceTree {
         return warnings;
     }
 
+    /// The absolute folders that were searched for sources so far, including missing ones.
+    public Set<Path> searchedFolders() {
+        return Set.copyOf(outlinesByFolder.keySet());
+    }
+
     /// The files in the first file's folder, whatever their package.
     public List<SourceOutline> siblingFiles() {
         return outlinesIn(folder);
