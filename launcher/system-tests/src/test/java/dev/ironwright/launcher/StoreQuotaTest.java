@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.RunningServer;
 import dev.ironwright.runtime.internal.config.StoreQuota;
 
 import org.junit.jupiter.api.Tag;
@@ -17,9 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Tests the quota of the key-value services on real data directories.
 @Tag("integration")
@@ -80,6 +90,50 @@ class StoreQuotaTest {
             assertEquals(
                     "" + (8 << 20),
                     StoreQuota.resolve(code, Map.of(), 123 << 20).get("maxStoreBytes"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"iron-rsl, %d=%s, 3931", "raft-service, put %d %s, 3931", "iron-kv, %d=%s, 3928"})
+    void fullStoreIsReportedAtStartUpAndInHealth(String service, String put, long size)
+            throws Exception {
+        var code = compile(service);
+        try (var cluster = new OperatedCluster(folder, code, 1, settings(code, 0))) {
+            cluster.start(0);
+            try (var client = Client.connect(code, cluster.configuration)) {
+                for (int key = 10; key < 30; key++) {
+                    // IronKV stores numbers separately, and does not count their characters.
+                    var value = key == 10 ? "7" : "x".repeat(70);
+                    client.ask(put.formatted(key, value).getBytes(UTF_8)).get();
+                }
+            }
+        }
+        for (long quota : List.of(100L, size, 2 * size, 0L)) {
+            var log = new CopyOnWriteArrayList<String>();
+            var configuration =
+                    new OperatedCluster(folder, code, 1, settings(code, quota)).configuration;
+            try (var server =
+                            RunningServer.start(
+                                    code,
+                                    configuration.servers().getFirst(),
+                                    configuration,
+                                    log::add);
+                    var http = HttpClient.newHttpClient()) {
+                var warning = "holds %s bytes and its quota is %s bytes".formatted(size, quota);
+                assertEquals(
+                        quota > 0 && quota <= size,
+                        log.toString().contains(warning),
+                        log::toString);
+                var uri =
+                        URI.create(
+                                "http://127.0.0.1:%s/health"
+                                        .formatted(server.statusPort().orElseThrow()));
+                var request = HttpRequest.newBuilder(uri).build();
+                var fields = "\"storeBytes\":%s,\"maxStoreBytes\":%s}".formatted(size, quota);
+                OperatedCluster.await(
+                        fields,
+                        () -> http.send(request, BodyHandlers.ofString()).body().contains(fields));
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import dev.ironwright.runtime.disk.NoJournal;
 import dev.ironwright.runtime.internal.config.StoreQuota;
 import dev.ironwright.runtime.internal.redis.RedisListener;
 import dev.ironwright.runtime.internal.status.ServerLog;
+import dev.ironwright.runtime.internal.status.StoreUsage;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -141,6 +142,9 @@ public final class RunningServer implements AutoCloseable {
                             .formatted(
                                     startupDescription,
                                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
+            StoreUsage.of(setup, hostLoop.host())
+                    .flatMap(StoreUsage::warning)
+                    .ifPresent(warningSink);
             return new RunningServer(setup, configuration, resources, hostLoop);
         } catch (IOException | RuntimeException e) {
             transport.close();

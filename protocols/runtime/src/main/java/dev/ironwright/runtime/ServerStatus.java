@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.internal.redis.RedisListener;
+import dev.ironwright.runtime.internal.status.StoreUsage;
 
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -49,6 +50,11 @@ final class ServerStatus {
         status.put("address", "%s:%d".formatted(address.getHostString(), address.getPort()));
         status.put("upSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
         status.putAll(healthMonitor.statusFields());
+        StoreUsage.of(setup, hostLoop.host())
+                .ifPresent(usage -> {
+                    status.put("storeBytes", usage.bytes());
+                    status.put("maxStoreBytes", usage.quotaBytes());
+                });
         var queuedBytesByPeer = new LinkedHashMap<HostName, Long>();
         hostLoop.peerLinks()
                 .forEach(peerLink ->

@@ -40,7 +40,16 @@ public final class StatusPage implements AutoCloseable {
             List.of("/", "/status.json", "/metrics", "/health", "/health/live");
     private static final List<String> PUBLIC_PATHS = List.of("/metrics", "/health", "/health/live");
     private static final Set<String> HEALTH_KEYS =
-            Set.of("host", "live", "serving", "problem", "leader", "lag", "peers");
+            Set.of(
+                    "host",
+                    "live",
+                    "serving",
+                    "problem",
+                    "leader",
+                    "lag",
+                    "peers",
+                    "storeBytes",
+                    "maxStoreBytes");
 
     /// Other host names are rejected to prevent DNS rebinding.
     private static final Set<String> LOOPBACK_HOST_NAMES =

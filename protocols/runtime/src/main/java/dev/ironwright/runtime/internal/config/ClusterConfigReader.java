@@ -298,14 +298,7 @@ public final class ClusterConfigReader {
                     hostCode.keyValueSetting()
                             .orElseThrow(
                                     () -> file.error(lineNumber, errorPrefix + "remove this line"));
-            if (!requiredSetting.isEmpty()
-                    && parameters.entrySet().stream()
-                            .noneMatch(it ->
-                                    requiredSetting.equalsIgnoreCase(
-                                            it.getKey()
-                                                    + "="
-                                                    + hostCode.canonicalParameter(
-                                                            it.getKey(), it.getValue())))) {
+            if (!StoreQuota.hasStore(hostCode, parameters)) {
                 throw file.error(
                         lineNumber,
                         errorPrefix
