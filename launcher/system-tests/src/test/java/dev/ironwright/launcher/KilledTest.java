@@ -12,6 +12,8 @@ import dev.ironwright.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,11 +41,10 @@ class KilledTest {
     }
 
     @Tag("long")
-    @Test
-    void searchResumesToTheSameCountsAfterManyKills() throws Exception {
-        for (int round = 0; round < 10; round++) {
-            assertSameAfter(10, round);
-        }
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+    void searchResumesToTheSameCountsAfterManyKills(int seed) throws Exception {
+        assertSameAfter(10, seed);
     }
 
     private void assertSameAfter(int kills, long seed) throws Exception {
