@@ -1,11 +1,13 @@
 package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.generator.GenerationException;
+import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.ClusterConfiguration;
@@ -120,6 +122,32 @@ class TimedServersTest {
                 assertEquals(0, run.exit(), run::toString);
             }
         }
+    }
+
+    @Test
+    void timerThatOnlyANameSelectsIsNamedInAWarning() throws IOException {
+        var source =
+                FailoverTutorialTest.correctedSource().replace("@Triggered(Trigger.PERIODIC)", "");
+        var file = Files.writeString(folder.resolve("Failover.java"), source).toString();
+        var generate =
+                Run.of(
+                        "generate",
+                        file,
+                        "--out",
+                        folder.resolve("out").toString(),
+                        "--max-depth",
+                        "2");
+        var run = Run.of("run", file, "--local", "1", "--in-memory", "--for", "1s");
+        for (var output : List.of(generate.out(), run.err())) {
+            assertTrue(
+                    output.contains("SendHeartbeat has a timer only because of its name"), output);
+            assertTrue(output.contains("@Triggered(Trigger.PERIODIC)"), output);
+            assertFalse(output.contains("StartElection has a timer"), output);
+        }
+        var sample = GeneratedSamples.of("raft-election");
+        assertFalse(ServerTrial.describeTimers(sample).isEmpty());
+        assertEquals(
+                List.of(), ServerTrial.timerWarnings(sample, Loader.load("raft-election").model()));
     }
 
     @Test

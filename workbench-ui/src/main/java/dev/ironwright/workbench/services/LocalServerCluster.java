@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.runtime.Client;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,9 +95,11 @@ final class LocalServerCluster implements ServerCluster {
                                 instance,
                                 configuration.log().orElseThrow(),
                                 configuration.servers().size());
-                var warning =
-                        BusyActions.warning(
-                                hostCode, configuration.servers(), configuration.parameters());
+                var warnings =
+                        new ArrayList<>(ServerTrial.timerWarnings(hostCode, loadedModel.model()));
+                BusyActions.warning(hostCode, configuration.servers(), configuration.parameters())
+                        .ifPresent(warnings::add);
+                var warning = warnings.stream().reduce((first, next) -> first + "\n" + next);
                 logFollower.start();
                 return new LocalServerCluster(tempFolder, processes, client, logFollower, warning);
             } catch (IOException | RuntimeException e) {

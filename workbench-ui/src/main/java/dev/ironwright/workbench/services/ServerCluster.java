@@ -49,7 +49,7 @@ public interface ServerCluster extends AutoCloseable {
     /// Throughput and latency as measured by the clients.
     record TrafficStatistics(long requestsPerSecond, double p50Millis, double p99Millis) {}
 
-    /// Returns a warning about actions that would run without pause.
+    /// Returns a warning about actions that would run without pause, or whose name selects a timer.
     default Optional<String> warning() {
         return Optional.empty();
     }

@@ -13,6 +13,7 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.console.InterruptHandler;
 import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.ClusterConfiguration;
@@ -112,6 +113,8 @@ public final class RunCommand implements Command {
         }
         var loadedModel = loadModel(parsedOptions);
         var generatedServers = compileServers(loadedModel, parsedOptions, console);
+        ServerTrial.timerWarnings(generatedServers.code(), loadedModel.instance().model())
+                .forEach(text -> console.printErr(LineWrapper.wrap("Warning: " + text, "")));
         if (loadedModel.instance().setup().excluding(List.of()).isPresent()) {
             console.printErr(
                     List.of(

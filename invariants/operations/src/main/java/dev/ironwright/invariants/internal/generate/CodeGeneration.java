@@ -179,6 +179,8 @@ public record CodeGeneration(
                 for (var timer : ServerTrial.describeTimers(projectWithEdits)) {
                     document.addNote(new Sentence(Severity.NEUTRAL, "timer: ", timer));
                 }
+                ServerTrial.timerWarnings(projectWithEdits, loadedModel.model())
+                        .forEach(text -> document.addNote(Sentence.caution("Warning: ", text)));
                 ServerTrial.warning(projectWithEdits, loadedModel.model())
                         .ifPresent(text -> document.addNote(Sentence.caution("Warning: ", text)));
                 yield document.writtenResult(

@@ -1,8 +1,11 @@
 package dev.ironwright.protocols.generator.internal;
 
+import dev.ironwright.protocols.Trigger;
+import dev.ironwright.protocols.Triggered;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.compile.MemoryLoader;
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.runtime.ActionTimer;
 import dev.ironwright.runtime.HostCode;
@@ -36,6 +39,47 @@ public final class ServerTrial {
                         : String.join(", ", timer.restartedBy());
         return "%s waits %s to %s ms, restarted by %s"
                 .formatted(timer.action(), timer.millis(), 2 * timer.millis(), restarting);
+    }
+
+    /// Returns a warning for each timer that only the name of its action selects.
+    public static List<String> timerWarnings(GeneratedProject project, Model model) {
+        return project.server()
+                .map(className -> timerWarnings(instantiate(project, className), model))
+                .orElse(List.of());
+    }
+
+    /// Like [#timerWarnings(GeneratedProject, Model)], for servers that are already compiled.
+    public static List<String> timerWarnings(HostCode code, Model model) {
+        return code.timers().stream()
+                .filter(timer ->
+                        model.action(timer.action())
+                                .filter(it -> !isTimerIntended(it.record()))
+                                .isPresent())
+                .map(ServerTrial::timerWarning)
+                .toList();
+    }
+
+    /// The actions of the built-in samples are named for their timers, and users cannot edit them.
+    private static boolean isTimerIntended(Class<?> action) {
+        var classFile = "/" + ClassFiles.internalName(action) + ".class";
+        boolean isBuiltIn =
+                classFile.startsWith("/dev/ironwright/samples/")
+                        && Model.class.getResource(classFile) != null;
+        return isBuiltIn || action.isAnnotationPresent(Triggered.class);
+    }
+
+    private static String timerWarning(ActionTimer timer) {
+        var delay =
+                timer.isRandomized()
+                        ? timer.millis() + " to " + 2 * timer.millis()
+                        : "" + timer.millis();
+        return ("%s has a timer only because of its name, so each of its steps waits %s ms."
+                        + " Add @Triggered(Trigger.%s) to keep the timer, or"
+                        + " @Triggered(Trigger.AUTOMATIC) to remove it.")
+                .formatted(
+                        timer.action(),
+                        delay,
+                        timer.isRandomized() ? Trigger.TIMEOUT : Trigger.PERIODIC);
     }
 
     /// Returns the warning of [BusyActions], if any. The project must compile.
