@@ -8,8 +8,9 @@ import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ServerProcesses;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,60 +18,69 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/// Tests that server memory stays bounded over a million requests from a thousand clients.
+/// Tests that server memory stays bounded under many requests from a thousand clients.
+///
+/// Each key belongs to one client, which writes its keys in turn.
 class ManyRequestsTest {
 
     private static final int CLIENTS = 1_000;
-    private static final int REQUESTS = 1_000_000;
+    private static final int REQUESTS = 250_000;
 
-    /// Each key belongs to one client, which writes its keys in turn.
-    private static final int KEYS = 100_000;
+    private record Workload(int keys, String padding) {
 
-    /// Less than the total size of the requests.
-    private static final String HEAP = "-Xmx160m";
-
-    private static final String PADDING = "v".repeat(128);
+        String value(int number) {
+            return number + padding;
+        }
+    }
 
     @TempDir private Path folder;
 
-    private static String value(int number) {
-        return number + PADDING;
-    }
-
     /// Sends one client's remaining write requests, starting at `number`. Asserts that each
     /// write returns the previous value of its key.
-    private static CompletableFuture<Void> write(Client client, int writer, int number) {
-        int keysPerClient = KEYS / CLIENTS;
+    private static CompletableFuture<Void> write(
+            Client client, Workload load, int writer, int number) {
+        int keysPerClient = load.keys() / CLIENTS;
         if (number == REQUESTS / CLIENTS) {
             return CompletableFuture.completedFuture(null);
         }
         var key = writer + "." + number % keysPerClient;
-        var request = Service.IRON_RSL.put(key, value(number));
+        var request = Service.IRON_RSL.put(key, load.value(number));
         var expectedPrevious =
-                number < keysPerClient ? Service.IRON_RSL.nothing() : value(number - keysPerClient);
+                number < keysPerClient
+                        ? Service.IRON_RSL.nothing()
+                        : load.value(number - keysPerClient);
         return client.ask(request.getBytes(UTF_8))
                 .thenCompose(answer -> {
                     assertEquals(expectedPrevious, new String(answer, UTF_8));
-                    return write(client, writer, number + 1);
+                    return write(client, load, writer, number + 1);
                 });
     }
 
+    /// The first row leaves 168 bytes of heap for each request, so that it detects small leaks.
+    /// In the second, the requests exceed the heap. The third has a large store.
     @Tag("long")
-    @Test
-    void answeredRequestsDoNotAccumulateInMemory() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"25000, 128, -Xmx40m", "25000, 700, -Xmx160m", "100000, 128, -Xmx160m"})
+    void answeredRequestsDoNotAccumulateInMemory(int keys, int valueLength, String heap)
+            throws Exception {
+        var load = new Workload(keys, "v".repeat(valueLength));
         var service = Service.IRON_RSL;
         var generated = service.generate(folder.resolve("classes"));
         var command = new ArrayList<>(generated.command());
-        command.add(1, HEAP);
+        command.add(1, heap);
+        // The stores exceed the default quotas of these heaps.
         var setting =
-                ServerProcesses.Setting.of(generated.code(), 3, Map.of("application", "key_value"));
+                ServerProcesses.Setting.of(
+                        generated.code(),
+                        3,
+                        Map.of("application", "key_value", "maxStoreBytes", "0"));
         try (var servers =
                         ServerProcesses.start(
                                 generated.code(), command, folder.resolve("servers"), setting);
                 var client = Client.connect(generated.code(), servers.configuration())) {
             var writers =
                     IntStream.range(0, CLIENTS)
-                            .mapToObj(writer -> write(client, writer, 0))
+                            .mapToObj(writer -> write(client, load, writer, 0))
                             .toArray(CompletableFuture[]::new);
             CompletableFuture.allOf(writers).join();
             for (var server : servers.configuration().servers()) {
