@@ -19,6 +19,7 @@ public record GenerationJson(
     record VerificationJson(
             List<ClaimJson> claims,
             List<String> failures,
+            List<String> doubts,
             List<String> uncheckedSettings,
             List<String> searchLimits,
             List<String> tested,
@@ -29,6 +30,7 @@ public record GenerationJson(
             return new VerificationJson(
                     Json.mapToList(it.claims(), ClaimJson::of),
                     it.failures(),
+                    it.doubts(),
                     it.uncheckedSettings(),
                     it.searchLimits(),
                     Verification.TESTED,
@@ -44,7 +46,8 @@ public record GenerationJson(
             String scope,
             String explanation,
             boolean coversServers,
-            Optional<String> gap) {
+            Optional<String> gap,
+            Optional<String> condition) {
 
         static ClaimJson of(Verification.VerifiedClaim claim) {
             var status = claim.status();
@@ -56,7 +59,8 @@ public record GenerationJson(
                     status.scope(),
                     status.explanation(),
                     claim.coversServers(),
-                    claim.gap());
+                    claim.gap(),
+                    claim.condition());
         }
     }
 

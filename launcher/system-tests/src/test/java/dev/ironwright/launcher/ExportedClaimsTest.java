@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,20 +136,193 @@ class ExportedClaimsTest {
                         .exit());
     }
 
-    @Test
-    void proofOfAServiceStatesItsAssumptionAboutClients() throws IOException {
+    private static JsonObject claimOf(Run run, String name) {
+        assertTrue(run.json().has("claims"), run::toString);
+        return run.json().getAsJsonArray("claims").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(it -> it.get("name").getAsString().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String readme() throws IOException {
+        return Files.readString(project().resolve("README.md"));
+    }
+
+    private static String withMember(String member) {
+        return MODEL.replace("record Open()", member + "\nrecord Open()");
+    }
+
+    private static String service() {
+        return withMember(
+                        """
+                        record User() {}
+                        record Get(long id, String text) implements Message {}
+                        record Got(long id, String text) implements Message {}
+                        """)
+                .replace(
+                        "int gates)",
+                        "int gates, @Default(\"2\") @Range(min = 1, max = 3) int users)")
+                .replace(
+                        ".mayStop()",
+                        ".mayStop().hosts(User.class, bounds.users, _ -> Outcome.to(new"
+                                + " User())).clients(User.class, Get.class, Got.class)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                ".over(Network.UNORDERED).handlingRetries().faults(new"
+                        + " Faults().drops(1).duplicates(1))"
+            })
+    void proofOfAServiceStatesItsAssumptionAboutClients(String network) throws IOException {
         var source =
-                MODEL.replace(
-                                ".mayStop()",
-                                ".mayStop().hosts(User.class, 1, _ -> Outcome.to(new"
-                                        + " User())).clients(User.class, Get.class, Got.class)")
-                        .replace(
-                                "record Open()",
-                                "record User() {} record Get(long id, String text) implements"
-                                        + " Message {} record Got(long id, String text) implements"
-                                        + " Message {} record Open()");
+                service()
+                        .replace(".mayStop()", ".mayStop()" + network)
+                        .replace("at.self()", "at.hosts(Gate.class).get(0)");
         var run = generate(source, "--require proved");
         assertTrue(run.verdict().contains("settings, if real clients send only"), run::toString);
+        assertTrue(readme().contains("| yes, if real clients send only"), readme());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    bounds.users | 1                         | --prove                      | any number of clients
+                    bounds.users | bounds.gates              | --prove                      | any number of clients
+                    bounds.users | Math.min(bounds.users, 9) | --prove                      | any number of clients
+                    users        | users                     | --set users=2                | any number of clients
+                    users        | users                     | --keep-maximum users         | any number of clients
+                    users) {}    | users) { Bounds { if (users > 9) throw new IllegalArgumentException(); } } | --prove | any number of clients
+                    at.index()   | at.hosts(User.class).size() | --prove                    | list or count the clients
+                    at.index()   | at.hosts().size()         | --prove                      | list or count the clients
+                    at.index()   | bounds.users              | --prove                      | list or count the clients
+                    mayStop()    | mayStop().over(Network.UNORDERED).handlingRetries() | --prove | repeated requests
+                    mayStop()    | mayStop().over(Network.ORDERED).handlingRetries().faults(new Faults().duplicates(1)) | --prove | drop any number
+                    """)
+    void proofOfAServiceMustAllowItsRealEnvironment(
+            String before, String after, String options, String reason) throws IOException {
+        var run =
+                generate(
+                        service().replace(before, after),
+                        options + " --require proved --format json");
+        var claim = claimOf(run, "Valid");
+        assertEquals(19, run.exit(), run::toString);
+        assertEquals("proved", claim.get("status").getAsString(), run::toString);
+        assertTrue(claim.get("gap").getAsString().contains(reason), run::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    (?s)(mayStop..)(.*)Invariant(.*)number >= 0 | $1.roundRobin()$2Eventually$3open | fairness
+                    Invariant      | Reachable                       | reach the goal
+                    At<Gate> gate  | At<Gate> gate, Environment real | real faults
+                    mayStop..      | mayStop().over(Network.UNORDERED).handlingRetries().faults(new Faults().drops(1)) | drop any number
+                    (?s)Receive(.*)Packet | ReadInbox$1Inbox         | have arrived
+                    (?s)int gates. ..(.*)Ask.. | int gates, Limits limits) { java.util.List<Boolean> flags() { return java.util.List.of(true); } } record Limits(@Default("1") int size) {} $1 Ask(boolean flag) | domain of Ask.flag
+                    """)
+    void searchDoesNotCoverADifferentEnvironment(String pattern, String replacement, String reason)
+            throws IOException {
+        var run = generate(MODEL.replaceFirst(pattern, replacement), "--format json");
+        var gap = claimOf(run, "Valid").get("gap").getAsString();
+        assertTrue(gap.contains(reason), run::toString);
+        assertTrue(readme().contains("| no: " + gap + " |"), readme());
+    }
+
+    @Test
+    void editedHostsAreNotCovered() throws IOException {
+        assertEquals(0, generate(MODEL, "--workers 1").exit());
+        Files.writeString(
+                project().resolve("cluster.conf"),
+                "host.gate2 = 127.0.0.1:7402",
+                StandardOpenOption.APPEND);
+        var run = generate(MODEL, "--keep --format json");
+        assertTrue(claimOf(run, "Valid").get("gap").getAsString().contains("other hosts"));
+    }
+
+    private static String claim(String components, String condition) {
+        return "record Other(%s) implements Invariant { public boolean holds() { return %s; } }"
+                .formatted(components, condition);
+    }
+
+    static List<Arguments> modelsWithContraryEvidence() {
+
+        var theorem = "@ProofOnly @Theorem(Valid.class) interface Lemmas {}\n";
+        var vacuous =
+                withMember(
+                        "record Shut() implements Message {}\n"
+                                + claim("Packet<Shut> shut", "true"));
+        var closed = claim("At<Gate> gate", "gate.state().number == 0 || !gate.state().open");
+        var onlyFirst =
+                "record OnlyFirst(Change<Gate> gate) implements StepConstraint { public"
+                        + " boolean holds() { return gate.after().number == 0; } }";
+        var throwing =
+                withMember(
+                                "@Opaque static boolean opens(int number) { return"
+                                        + " \"ab\".charAt(number) > 0; }")
+                        .replace(
+                                "self.number, true)).send",
+                                "self.number, opens(self.number))).send");
+        var prunedThrowing =
+                withMember(
+                                onlyFirst
+                                        + "@Opaque static boolean opens(int number) { return"
+                                        + " \"a\".charAt(number) > 0; }")
+                        .replace("self.number, true));", "self.number, opens(self.number)));");
+        return List.of(
+                Arguments.of("Other is vacuous", vacuous, "--prove"),
+                Arguments.of("Other is vacuous", vacuous, "--prove --max-depth 1"),
+                Arguments.of(
+                        "Other is violated at gates=3",
+                        withMember(theorem + claim("At<Gate> gate", "gate.state().number < 2")),
+                        "--prove"),
+                Arguments.of(
+                        "Other is false in a state",
+                        withMember(theorem + closed + onlyFirst),
+                        "--prove"),
+                Arguments.of("IndexOutOfBounds", throwing, "--prove"),
+                Arguments.of("IndexOutOfBounds", prunedThrowing, "--prove"));
+    }
+
+    static List<Arguments> modelsWithWarnings() {
+        return List.of(
+                Arguments.of(
+                        "may affect Valid",
+                        MODEL.replace("gate.state().number >= 0", "!gate.id().equals(gate)"),
+                        "--workers 1"),
+                Arguments.of(
+                        "may affect Valid",
+                        withMember(
+                                        "static boolean differs(At<Gate> gate) { return"
+                                                + " !gate.id().equals(gate); }")
+                                .replace("gate.state().number >= 0", "differs(gate)"),
+                        "--workers 1"),
+                Arguments.of(
+                        "not part of the model",
+                        MODEL + claim("", "false").replace("Other", "Valid"),
+                        "--workers 1"));
+    }
+
+    @ParameterizedTest(name = "{0} {2}")
+    @MethodSource({"modelsWithContraryEvidence", "modelsWithWarnings"})
+    void contraryEvidenceReachesTheVerdictReadmeJsonAndRequirement(
+            String evidence, String source, String options) throws IOException {
+        var rejected = generate(source, options + " --require holds --format json");
+        assertEquals(19, rejected.exit(), rejected::toString);
+        var findings = List.of(rejected.json().get("failures"), rejected.json().get("doubts"));
+        assertTrue(findings.toString().contains(evidence), rejected::toString);
+
+        var written = generate(source, options + " --format json");
+        assertTrue(
+                written.json().get("message").getAsString().contains(evidence), written::toString);
+        assertTrue(readme().contains(evidence), readme());
+        assertFalse(readme().contains(folder.toString()), readme());
     }
 
     @Test

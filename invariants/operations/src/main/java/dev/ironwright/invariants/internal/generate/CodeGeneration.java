@@ -10,6 +10,7 @@ import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.Evidence;
 import dev.ironwright.protocols.generator.GeneratedProject;
@@ -20,7 +21,6 @@ import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Loaded;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -78,7 +78,6 @@ public record CodeGeneration(
                 outputOptions.keepsEditedFiles
                         ? HandWritten.in(outputOptions.folder, withRuntime(project))
                         : HandWritten.NONE;
-        var projectWithEdits = editedFiles.in(project);
         var search =
                 new ModelCheck(instance, modelCheck.searchPlan().withDeadlock(false).withAllCells())
                         .run(control, listener);
@@ -91,17 +90,13 @@ public record CodeGeneration(
         if (control.stopped()) {
             return document.cancelledResult();
         }
-        var serverSettings = ServerParameters.startValuesOf(projectWithEdits);
-        var differences =
-                project.server().isPresent()
-                        ? ServerDefaults.describeDifferences(instance, serverSettings)
-                        : List.<String>of();
+
         var verification =
                 Verification.of(
                         loadedModel,
                         search,
                         evidence,
-                        new ServerCoverage(loadedModel, instance, serverSettings, differences));
+                        new ServerCoverage(loadedModel, instance, project, editedFiles));
         document.addVerification(verification, evidence);
         var shortfalls = verification.shortfalls(claimOptions.requirement);
         if (!shortfalls.isEmpty()) {
@@ -134,10 +129,26 @@ public record CodeGeneration(
                 && !ProofAttempt.safetyClaimNames(loadedModel.model()).isEmpty()) {
             // The safety claims may have a proof without the liveness claims.
             var safety = request.withLiveness(false).withCounterexampleSearch(false);
-            return result.withProof(
-                    safety, new ProofAttempt(loadedModel, safety).run(control, _ -> {}));
+            result =
+                    result.withProof(
+                            safety, new ProofAttempt(loadedModel, safety).run(control, _ -> {}));
         }
-        return result;
+        return withCounterexample(result, request.withLiveness(false), control);
+    }
+
+    /// Searches for a real violation of the claims that the prover saw false in a sample.
+    private ClaimEvidence withCounterexample(
+            ClaimEvidence evidence, ProofRequest request, Control control) {
+        var names =
+                Values.filter(
+                        ProofAttempt.safetyClaimNames(loadedModel.model()),
+                        evidence.falseInSamples()::contains);
+        if (names.isEmpty() || !evidence.failures().isEmpty() || control.stopped()) {
+            return evidence;
+        }
+        var refutation = request.withProperties(names);
+        return evidence.withProof(
+                refutation, new ProofAttempt(loadedModel, refutation).run(control, _ -> {}));
     }
 
     private GeneratedProject withRuntime(GeneratedProject project) {

@@ -57,10 +57,7 @@ final class GenerationDocument {
     }
 
     void addProof(ProofDocument attempt) {
-
-        if (attempt.proofReport().isProved()) {
-            warnings.addAll(attempt.summaryReport().warnings());
-        } else {
+        if (!attempt.proofReport().isProved()) {
             warnings.add(
                     Sentence.caution(
                             "Not proved: ",
@@ -71,6 +68,7 @@ final class GenerationDocument {
     void addVerification(Verification claims, ClaimEvidence allEvidence) {
         verification = Optional.of(claims);
         evidence = allEvidence;
+        claims.warnings().forEach(text -> warnings.add(Sentence.caution("Warning: ", text)));
         Multimaps.index(claims.claims(), it -> it.status().verdict().label())
                 .asMap()
                 .forEach((label, group) ->
@@ -88,7 +86,14 @@ final class GenerationDocument {
     }
 
     private Sentence verdictSentence() {
-        return evidence.qualify(new VerdictSentence(report).fullSentence(), report.instance());
+        var verdict =
+                evidence.qualify(new VerdictSentence(report).fullSentence(), report.instance());
+        var doubts = verification.map(Verification::doubts).orElse(List.of());
+        return doubts.isEmpty() || verdict.severity() == Severity.BAD
+                ? verdict
+                : Sentence.caution(
+                        verdict.openingWords(),
+                        verdict.text() + " In doubt: " + String.join(" ", doubts));
     }
 
     /// Returns a verdict for each proof of claims that are not known to be violated.
@@ -97,34 +102,29 @@ final class GenerationDocument {
                 Values.filter(
                         verification.orElseThrow().claims(),
                         it -> it.status().verdict() == ClaimVerdict.PROVED);
-        var clientCondition =
-                report.instance().setup().serves()
-                        ? ", if real clients send only what the model's clients can send"
-                        : "";
-        var sentences = new ArrayList<Sentence>();
-        Multimaps.index(proved, it -> it.status().scope())
+        return Multimaps.index(proved, it -> List.of(it.status().scope(), it.qualification()))
                 .asMap()
-                .forEach((scope, group) -> {
-                    var text =
-                            (formatCount(group.size(), "claim") + ", in all executions " + scope)
-                                    .strip();
-                    var gap = group.stream().flatMap(it -> it.gap().stream()).findFirst();
-                    sentences.add(
-                            gap.isEmpty()
-                                    ? Sentence.good(
-                                            "Proved: ",
-                                            text
-                                                    + ". This covers the servers' settings"
-                                                    + clientCondition
-                                                    + ".")
-                                    : Sentence.caution(
-                                            "Proved: ",
-                                            text
-                                                    + ". This does not cover the servers: "
-                                                    + gap.get()
-                                                    + "."));
-                });
-        return sentences;
+                .values()
+                .stream()
+                .map(group -> proofSentence(List.copyOf(group)))
+                .toList();
+    }
+
+    /// @param group claims with the same scope and coverage
+    private static Sentence proofSentence(List<Verification.VerifiedClaim> group) {
+        var first = group.getFirst();
+        var result =
+                formatCount(group.size(), "claim")
+                        + ", in all executions "
+                        + first.status().scope();
+        var coverage =
+                first.coversServers()
+                        ? "covers the servers' settings"
+                        : "does not cover the servers";
+        return new Sentence(
+                first.coversServers() ? Severity.GOOD : Severity.CAUTION,
+                "Proved: ",
+                "%s. This %s%s.".formatted(result.strip(), coverage, first.qualification()));
     }
 
     GenerationResult unverifiedResult(List<String> shortfalls) {
@@ -181,8 +181,9 @@ final class GenerationDocument {
                         "Code matches: ",
                         text + remedy);
         var conclusion = new ArrayList<>(List.of(match, verdictSentence));
-        // A failure stays last, where both front ends show the verdict.
-        conclusion.addAll(isViolated ? 1 : 2, proofSentences());
+        // A failure or doubt stays last, where both front ends show the verdict.
+        boolean isInDoubt = !verification.orElseThrow().doubts().isEmpty();
+        conclusion.addAll(isViolated || isInDoubt ? 1 : 2, proofSentences());
         return buildResult(Status.WRITTEN, conclusion.toArray(Sentence[]::new));
     }
 

@@ -1,32 +1,58 @@
 package dev.ironwright.invariants.internal.generate;
 
+import dev.ironwright.invariants.internal.generate.ServerDifference.Effect;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
-import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Replicated;
-import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.HandWritten;
+import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.loader.Loaded;
-import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// Finds the ways in which exported servers exceed what a search or a proof covers.
+/// Decides from the [differences][ServerDifference] whether a result covers the exported servers.
 ///
 /// @param checked the instance of the search
-/// @param serverSettings the servers' parameters; their host counts are the model's defaults
+/// @param generated the project without the edited files
 record ServerCoverage(
-        Loaded loaded,
-        Instance checked,
-        Map<String, String> serverSettings,
-        List<String> uncheckedSettings) {
+        Loaded loaded, Instance checked, GeneratedProject generated, HandWritten editedFiles) {
+
+    private static final Pattern HOST_KEY = Pattern.compile("(?m)^[^#=\\w]*host\\.(\\w+)");
+
+    /// Returns the servers' parameters. Their host counts are the model's defaults.
+    private Map<String, String> serverSettings() {
+        return ServerParameters.startValuesOf(editedFiles.in(generated));
+    }
+
+    /// Returns the servers' settings that differ from those of the search.
+    List<String> uncheckedSettings() {
+        return generated.server().isPresent()
+                ? ServerDefaults.describeDifferences(checked, serverSettings())
+                : List.of();
+    }
+
+    boolean hasEditedHosts() {
+        return !hostsIn(generated).equals(hostsIn(editedFiles.in(generated)));
+    }
+
+    private static List<String> hostsIn(GeneratedProject project) {
+        return project.file("cluster.conf").stream()
+                .flatMap(file -> HOST_KEY.matcher(file.text()).results())
+                .map(match -> match.group(1))
+                .sorted()
+                .toList();
+    }
 
     /// Returns the limits of the search, which servers ignore.
     List<String> searchLimits() {
@@ -36,91 +62,79 @@ record ServerCoverage(
         return hasCapacity ? Values.append(names, "the network's capacity") : names;
     }
 
-    /// Returns a reason why the search does not cover the servers, if there is one.
-    Optional<String> searchGap() {
-        if (!uncheckedSettings.isEmpty()) {
-            return Optional.of("the search used other settings");
-        }
-        if (!searchLimits().isEmpty()) {
-            return Optional.of("servers ignore the limits of the search");
-        }
-        return checked.setup().serves()
-                ? Optional.of("the search had a bounded number of clients and requests")
-                : clockGap();
-    }
-
-    private Optional<String> clockGap() {
-        return loaded.model().actions().stream()
-                .filter(ActionType::readsClock)
-                .findFirst()
-                .map(action -> action.name() + " reads a real clock, whose values the model lacks");
-    }
-
-    /// Returns a reason why the proof of a claim does not cover the servers, if there is one.
-    Optional<String> proofGap(ClaimEvidence.Proof proof, ClaimType claim) {
-        if (claim.is(Temporal.class)) {
-            return Optional.of("servers do not guarantee the model's fairness");
-        }
-        var scope = proof.scope();
+    /// Returns the reason why a claim's proof, or else the search, does not cover the servers.
+    Optional<String> gapOf(ClaimType claim, Optional<ClaimEvidence.Proof> proof) {
         var model =
                 loaded.model().claim(claim.name()).isPresent()
                         ? loaded.model()
                         : loaded.model().withAdditionalClaims(List.of(claim.record()));
-        Instance running;
+        Instance modelled;
         try {
             // This enforces the ranges and the other conditions on bounds, which a proof assumes.
-            running = model.within(serverSettings, Optional.empty());
+            modelled =
+                    proof.map(it -> model.within(serverSettings(), it.scope().network()))
+                            .orElse(checked);
         } catch (IllegalArgumentException | MistakeException _) {
             return Optional.of("the model rejects the servers' parameters");
         }
-        var values = ModelDescriptions.boundValues(running);
-        for (var bound : model.bounds().bounds()) {
-            var fixed = scope.fixedBounds().get(bound.name());
-            if (fixed != null && !bound.parse(fixed).equals(values.get(bound.name()))) {
-                return Optional.of(
-                        "servers do not use %s=%s; change its @Default instead"
-                                .formatted(bound.name(), fixed));
-            }
-        }
-        var exported = model.within(Map.of(), Optional.empty());
-        if (!ServerDefaults.serverHosts(running).equals(ServerDefaults.serverHosts(exported))) {
-            return Optional.of("the hosts in cluster.conf do not match the servers' parameters");
-        }
-        if (scope.network().orElse(running.setup().network()) != exported.setup().network()) {
-            return Optional.of("servers use the model's default network");
-        }
-        if (running.model().claim(claim.name()).isEmpty()) {
-            return Optional.of("its @When condition is false for the servers");
-        }
-        return running.setup().excluding(List.of()).isPresent()
-                ? Optional.of("servers ignore `where` conditions")
-                : clockGap()
-                        .filter(_ ->
-                                !proof.report().coversAnyClock() || !hasAllClockActions(running));
+        return new ClaimComparison(this, claim, proof, modelled, exported()).firstGap();
     }
 
-    /// An action whose clock has no readings in the model takes no steps in a proof.
-    private static boolean hasAllClockActions(Instance instance) {
-        var names = Values.map(instance.actions(), it -> it.type().name());
-        return instance.model().actions().stream()
-                .filter(ActionType::readsClock)
-                .allMatch(it -> names.contains(it.name()));
+    private Instance exported() {
+        return loaded.model().within(Map.of(), Optional.empty());
+    }
+
+    /// Returns the condition under which a result without a gap covers the servers.
+    Optional<String> condition() {
+        return statementsOf(Effect.CONDITION).reduce((first, next) -> first + ", and " + next);
     }
 
     /// Returns what every result assumes of a deployment.
     List<String> assumptions() {
-        var parameters =
-                "that parameters, even those marked @Tuning, never change and are equal on all"
-                        + " servers";
-        var assumptions = new ArrayList<>(List.of(parameters));
-        if (checked.setup().serves()) {
-            assumptions.add("that real clients send only what the model's clients can send");
-        }
-        if (loaded.model().type().isAnnotationPresent(Replicated.class)) {
-            assumptions.add(
-                    "any replacement of a server that lost its disk, which is not a step of the"
-                            + " model");
-        }
-        return assumptions;
+        return Stream.concat(
+                        statementsOf(Effect.TRUSTED),
+                        statementsOf(Effect.CONDITION).map("that "::concat))
+                .toList();
+    }
+
+    private Stream<String> statementsOf(Effect effect) {
+        return Stream.of(ServerDifference.values())
+                .filter(it -> it.effect == effect)
+                .flatMap(it -> statementOf(it).stream());
+    }
+
+    private Optional<String> statementOf(ServerDifference difference) {
+        return switch (difference) {
+            case CLIENT_BEHAVIOUR ->
+                    Optional.of(exported().setup())
+                            .filter(Setup::serves)
+                            .map(ServerCoverage::clientCondition);
+            case EDITED_CODE ->
+                    Optional.of("the edited code always behaves like the generated code")
+                            .filter(_ ->
+                                    editedFiles.changed().keySet().stream()
+                                            .anyMatch(it -> it.startsWith("src/main/")));
+            case RECONFIGURATION ->
+                    Optional.of(
+                            "that parameters, even those marked @Tuning, never change and are equal"
+                                    + " on all servers");
+            case STORED_DATA ->
+                    Optional.of(
+                            "that each server restarts with its latest data, which this version of"
+                                    + " the model wrote");
+            case REPLACEMENT ->
+                    Optional.of(
+                                    "any replacement of a server that lost its disk, which is not a"
+                                            + " step of the model")
+                            .filter(_ ->
+                                    loaded.model().type().isAnnotationPresent(Replicated.class));
+            default -> throw new AssertionError(difference + " has no statement");
+        };
+    }
+
+    private static String clientCondition(Setup setup) {
+        return "real clients send only what the model's clients can send"
+                + (setup.boundsSessions() ? " (their request numbers have gaps)" : "")
+                + " and handle replies as those do";
     }
 }

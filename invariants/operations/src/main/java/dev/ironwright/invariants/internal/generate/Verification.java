@@ -19,6 +19,8 @@ import java.util.Optional;
 ///
 /// @param theorem the proved claims that the model's `@Theorem` names
 /// @param failures the known violations and errors, including those at other bounds
+/// @param doubts the other findings that fail every requirement, such as vacuous claims
+/// @param warnings the warnings about the model's source code, claims and proofs
 /// @param uncheckedSettings the servers' settings that differ from those of the search
 /// @param searchLimits the constraints of the search, which servers ignore
 /// @param trusted the parts that are neither proved nor tested by this export
@@ -26,6 +28,8 @@ public record Verification(
         List<VerifiedClaim> claims,
         List<String> theorem,
         List<String> failures,
+        List<String> doubts,
+        List<String> warnings,
         List<String> uncheckedSettings,
         List<String> searchLimits,
         List<String> trusted) {
@@ -46,12 +50,27 @@ public record Verification(
 
     /// A claim with its status.
     ///
-    /// @param gap why a successful result does not cover the servers
+    /// @param gap why the result does not cover the servers
+    /// @param condition the condition under which it covers them, if there is no gap
     public record VerifiedClaim(
-            String name, ClaimKind kind, String comment, ClaimStatus status, Optional<String> gap) {
+            String name,
+            ClaimKind kind,
+            String comment,
+            ClaimStatus status,
+            Optional<String> gap,
+            Optional<String> condition) {
+
+        public VerifiedClaim {
+            assert gap.isPresent() ? condition.isEmpty() : status.verdict().isSuccess();
+        }
 
         public boolean coversServers() {
-            return status.verdict().isSuccess() && gap.isEmpty();
+            return gap.isEmpty();
+        }
+
+        /// Returns the reason or the condition, as the end of a statement about coverage.
+        String qualification() {
+            return gap.map(": "::concat).or(() -> condition.map(", if "::concat)).orElse("");
         }
 
         boolean isProvable() {
@@ -76,21 +95,24 @@ public record Verification(
                         .toList();
         var proofOnlyClaims =
                 Values.filter(theorem, it -> loaded.model().claim(it.name()).isEmpty());
-        for (var claim : Values.concat(proofOnlyClaims, loaded.model().claims())) {
-            var kind = ClaimKind.of(claim);
-            if (kind.canBeOmitted()) {
-                var status = evidence.statusOf(claim.name(), ClaimStatus.of(claim.name(), search));
-                var proof = evidence.proofs().get(claim.name());
-                var gap = proof == null ? coverage.searchGap() : coverage.proofGap(proof, claim);
-                var comment = loaded.sources().doc(claim.record()).orElse("").strip();
-                claims.add(
-                        new VerifiedClaim(
-                                claim.name(),
-                                kind,
-                                comment,
-                                status,
-                                gap.filter(_ -> status.verdict().isSuccess())));
-            }
+        var listed =
+                Values.filter(
+                        Values.concat(proofOnlyClaims, loaded.model().claims()),
+                        it -> ClaimKind.of(it).canBeOmitted());
+        var doubts = new ClaimDoubts(loaded, listed, search, evidence);
+        var condition = coverage.condition();
+        for (var claim : listed) {
+            var status = doubts.statusOf(claim);
+            var gap = gapOf(claim, status, doubts, coverage);
+            var comment = loaded.sources().doc(claim.record()).orElse("").strip();
+            claims.add(
+                    new VerifiedClaim(
+                            claim.name(),
+                            ClaimKind.of(claim),
+                            comment,
+                            status,
+                            gap,
+                            condition.filter(_ -> gap.isEmpty())));
         }
         claims.sort(Comparator.comparing(VerifiedClaim::kind));
         var trusted =
@@ -101,9 +123,25 @@ public record Verification(
                 List.copyOf(claims),
                 Values.map(theorem, ClaimType::name),
                 evidence.failures(),
+                doubts.doubts(),
+                doubts.warnings(),
                 coverage.uncheckedSettings(),
                 coverage.searchLimits(),
                 Values.concat(trusted, coverage.assumptions()));
+    }
+
+    private static Optional<String> gapOf(
+            ClaimType claim, ClaimStatus status, ClaimDoubts doubts, ServerCoverage coverage) {
+        if (!status.verdict().isSuccess()) {
+            return Optional.of("its status is " + status.verdict().label());
+        }
+        if (doubts.hasSourceWarning(claim)) {
+            return Optional.of("a warning about the source code may affect it");
+        }
+        var evidence = doubts.evidence();
+        return evidence.modelError().isPresent()
+                ? Optional.of("the model's code has a known error")
+                : coverage.gapOf(claim, Optional.ofNullable(evidence.proofs().get(claim.name())));
     }
 
     /// Returns the reasons why the requirement is not met.
@@ -111,8 +149,8 @@ public record Verification(
         if (requirement == Requirement.NONE) {
             return List.of();
         }
-        if (!failures.isEmpty()) {
-            return failures;
+        if (!failures.isEmpty() || !doubts.isEmpty()) {
+            return Values.concat(failures, doubts);
         }
         var applicable = Values.filter(claims, it -> !it.status.equals(ClaimStatus.NOT_APPLICABLE));
         boolean needsProof = requirement == Requirement.PROVED;

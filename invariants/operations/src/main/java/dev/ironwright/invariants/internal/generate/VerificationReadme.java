@@ -35,6 +35,7 @@ final class VerificationReadme {
         verification
                 .failures()
                 .forEach(failure -> blocks.add("**Do not deploy this code.** " + escaped(failure)));
+        verification.doubts().forEach(doubt -> blocks.add("**In doubt.** " + escaped(doubt)));
         if (verification.claims().isEmpty()) {
             blocks.add("The model has no claims, so nothing about its behaviour was verified.");
         } else {
@@ -67,6 +68,10 @@ final class VerificationReadme {
                             + "as it was exported. Explanations and assumptions:");
             blocks.add(list(explanations(verification.claims())));
         }
+        if (!verification.warnings().isEmpty()) {
+            blocks.add("Warnings:");
+            blocks.add(list(verification.warnings()));
+        }
         if (!verification.uncheckedSettings().isEmpty()) {
             blocks.add("These server settings differ from those of the search:");
             blocks.add(list(verification.uncheckedSettings()));
@@ -97,13 +102,8 @@ final class VerificationReadme {
                                     escaped(claim.comment()),
                                     claim.status().verdict().label(),
                                     escaped(claim.status().scope()),
-                                    claim.coversServers()
-                                            ? "yes"
-                                            : "no"
-                                                    + escaped(
-                                                            claim.gap()
-                                                                    .map(": "::concat)
-                                                                    .orElse(""))));
+                                    (claim.coversServers() ? "yes" : "no")
+                                            + escaped(claim.qualification())));
         }
         return String.join("\n", rows);
     }

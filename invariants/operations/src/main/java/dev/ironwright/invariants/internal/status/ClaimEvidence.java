@@ -20,22 +20,31 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// The results for one version of a model that outlast a change of bounds: its violations and
-/// proofs. A violation outranks a proof, and a proof outranks the latest search.
+/// proofs. A violation outranks a proof, and a proof outranks the latest search, unless that
+/// found the claim vacuous.
 ///
 /// @param violations the latest violation of each claim or lemma, by name
 /// @param proofs the latest proof of each claim or lemma, by name
 /// @param modelError an error in the model's code that a proof attempt reached, with its bounds
+/// @param falseInSamples the claims and lemmas that a proof attempt saw false in a random walk.
+///     Such a walk ignores constraints, fault budgets and the order of packets
 public record ClaimEvidence(
         Map<String, ClaimStatus> violations,
         Map<String, Proof> proofs,
-        Optional<String> modelError) {
+        Optional<String> modelError,
+        Set<String> falseInSamples) {
 
     public static final ClaimEvidence NONE =
-            new ClaimEvidence(Map.of(), Map.of(), Optional.empty());
+            new ClaimEvidence(Map.of(), Map.of(), Optional.empty(), Set.of());
+
+    /// The prover reports an error that its search cannot reproduce as this unsupported construct.
+    private static final String SAMPLED_ERROR = "code that fails in a sampled execution";
 
     /// A successful proof, and the restrictions that were requested for it.
     public record Proof(ProofRequest.Scope scope, ProofReport report) {
@@ -44,7 +53,31 @@ public record ClaimEvidence(
             assert report.isProved();
         }
 
-        ClaimStatus status(String claimName) {
+        /// A vacuous claim is easy to prove, so it stays vacuous until a search shows otherwise.
+        ClaimStatus status(String claimName, ClaimStatus searched) {
+            var proved = provedStatus(claimName);
+            boolean isDecided =
+                    searched.verdict().isSuccess() || searched.verdict() == ClaimVerdict.VACUOUS;
+            var checked =
+                    report.findings()
+                            .shortCheck()
+                            .filter(_ -> !isDecided)
+                            .map(it ->
+                                    ClaimStatus.of(
+                                            claimName,
+                                            new LivenessReport(it, List.of(), List.of())))
+                            .orElse(searched);
+            return checked.verdict() == ClaimVerdict.VACUOUS
+                    ? new ClaimStatus(
+                            ClaimVerdict.VACUOUS,
+                            checked.scope(),
+                            checked.explanation()
+                                    + " Its proof may be vacuous too. "
+                                    + proved.explanation())
+                    : proved;
+        }
+
+        private ClaimStatus provedStatus(String claimName) {
             var argument =
                     report.findings().livenessProofs().stream()
                             .filter(it -> it.claim().equals(claimName))
@@ -92,14 +125,16 @@ public record ClaimEvidence(
                         ClaimVerdict.VIOLATED,
                         scope,
                         (claimName + " is violated " + scope).strip() + ".");
-        return new ClaimEvidence(Values.put(violations, claimName, status), proofs, modelError);
+        return new ClaimEvidence(
+                Values.put(violations, claimName, status), proofs, modelError, falseInSamples);
     }
 
     /// Adds the violations that other evidence for the same model contains.
     public ClaimEvidence withViolationsOf(ClaimEvidence other) {
         var all = new TreeMap<>(violations);
         all.putAll(other.violations);
-        return new ClaimEvidence(Collections.unmodifiableMap(all), proofs, modelError);
+        return new ClaimEvidence(
+                Collections.unmodifiableMap(all), proofs, modelError, falseInSamples);
     }
 
     /// Adds the violations that an inference found at its own or other bounds.
@@ -121,6 +156,15 @@ public record ClaimEvidence(
 
     /// Adds the proved claims or the counterexample of a proof attempt.
     public ClaimEvidence withProof(ProofRequest request, ProofReport report) {
+        var names = new TreeSet<>(falseInSamples);
+        report.omittedClaims().keySet().stream()
+                .filter(report::isKnownToBeFalse)
+                .forEach(names::add);
+        return new ClaimEvidence(violations, proofs, modelError, Collections.unmodifiableSet(names))
+                .withOutcome(request, report);
+    }
+
+    private ClaimEvidence withOutcome(ProofRequest request, ProofReport report) {
         if (report.outcome() instanceof ProofOutcome.Violated violated) {
             var search = violated.search();
             if (search.verdict() instanceof Verdict.BrokenLink) {
@@ -129,15 +173,29 @@ public record ClaimEvidence(
             if (violated.claimName().isPresent()) {
                 return withViolation(violated.claimName().get(), search.instance());
             }
+            var cause =
+                    search.verdict() instanceof Verdict.Failed(var mistake, var _)
+                            ? ": " + mistake.what()
+                            : "";
             var error =
                     ("The model's code fails " + ClaimStatus.scopeOf(search.instance())).strip()
+                            + cause
                             + ".";
-            return new ClaimEvidence(violations, proofs, Optional.of(error));
+            return new ClaimEvidence(violations, proofs, Optional.of(error), falseInSamples);
+        }
+        if (report.outcome() instanceof ProofOutcome.Unsupported it
+                && it.construct().startsWith(SAMPLED_ERROR)) {
+            var error =
+                    "The model has "
+                            + it.construct()
+                            + "."
+                            + it.remedy().map(" "::concat).orElse("");
+            return new ClaimEvidence(violations, proofs, Optional.of(error), falseInSamples);
         }
         var allProofs = new HashMap<>(proofs);
         report.provedClaims()
                 .forEach(name -> allProofs.put(name, new Proof(request.scope(), report)));
-        return new ClaimEvidence(violations, Map.copyOf(allProofs), modelError);
+        return new ClaimEvidence(violations, Map.copyOf(allProofs), modelError, falseInSamples);
     }
 
     /// Returns the status of a claim, given its status in the latest search.
@@ -147,7 +205,7 @@ public record ClaimEvidence(
         }
         var proof = proofs.get(claimName);
         return violations.getOrDefault(
-                claimName, proof == null ? searched : proof.status(claimName));
+                claimName, proof == null ? searched : proof.status(claimName, searched));
     }
 
     /// Returns a sentence for each known violation or error.

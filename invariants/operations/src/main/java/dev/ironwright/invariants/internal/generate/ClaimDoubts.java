@@ -1,0 +1,142 @@
+package dev.ironwright.invariants.internal.generate;
+
+import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.internal.status.ClaimStatus;
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.CheckWarnings;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Diagnostic;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.ClaimType;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/// The evidence against an exported model's claims that falls short of a counterexample.
+///
+/// @param claims the claims that the export lists
+record ClaimDoubts(
+        Loaded loaded, List<ClaimType> claims, LivenessReport search, ClaimEvidence evidence) {
+
+    /// A [Diagnostic] has no kind, so these warnings are recognized by their text.
+    private static final String UNRELATED_TYPES = " with the unrelated type ";
+
+    private static final String OMITTED_CLAIM = "the claim ";
+
+    ClaimStatus statusOf(ClaimType claim) {
+        var status = evidence.statusOf(claim.name(), ClaimStatus.of(claim.name(), search));
+        return status.verdict().isSuccess() && isRefutedBySample(claim)
+                ? new ClaimStatus(ClaimVerdict.UNKNOWN, "", describeSample(claim.name()))
+                : status;
+    }
+
+    /// The prover's samples reorder packets, so they refute nothing about an ordered network.
+    private boolean isRefutedBySample(ClaimType claim) {
+        return evidence.falseInSamples().contains(claim.name())
+                && !search.report().instance().setup().network().ordered();
+    }
+
+    private static String describeSample(String claimName) {
+        return ("%1$s is false in a state that the prover sampled, ignoring constraints, fault"
+                        + " budgets and the order of packets. Run prove --property %1$s.")
+                .formatted(claimName);
+    }
+
+    /// Returns whether the loader warns of code that the claim may run.
+    boolean hasSourceWarning(ClaimType claim) {
+        return loaded.warnings().stream()
+                .anyMatch(it -> isIn(claim.record(), it) || isMismatchInHelper(it));
+    }
+
+    private boolean isMismatchInHelper(Diagnostic warning) {
+        return warning.message().contains(UNRELATED_TYPES)
+                && claims.stream().noneMatch(it -> isIn(it.record(), warning))
+                && loaded.model().actions().stream().noneMatch(it -> isIn(it.record(), warning));
+    }
+
+    private boolean isIn(Class<?> type, Diagnostic warning) {
+        return loaded.sources()
+                .locate(type)
+                .filter(span -> span.file().name().equals(warning.file()))
+                .filter(span ->
+                        span.firstLine() <= warning.line() && warning.line() <= span.lastLine())
+                .isPresent();
+    }
+
+    /// Returns a sentence for each finding that fails every requirement.
+    List<String> doubts() {
+        var sentences = new ArrayList<String>();
+        for (var claim : claims) {
+            var status = statusOf(claim);
+            if (status.verdict() == ClaimVerdict.VACUOUS) {
+                sentences.add(claim.name() + " is " + status.summary() + ".");
+            } else if (!status.verdict().isFailure() && isRefutedBySample(claim)) {
+                sentences.add(claim.name() + " is false in a state that the prover sampled.");
+            }
+        }
+        var suspectNames =
+                Values.map(Values.filter(claims, this::hasSourceWarning), ClaimType::name);
+        if (!suspectNames.isEmpty()) {
+            sentences.add(
+                    "A warning about the source code may affect "
+                            + TextFormat.joinWithAnd(suspectNames)
+                            + ".");
+        }
+        if (loaded.warnings().stream().anyMatch(it -> it.message().startsWith(OMITTED_CLAIM))) {
+            sentences.add("A claim is not part of the model; see the warnings.");
+        }
+        return sentences;
+    }
+
+    /// Returns the warnings of the loader and the proofs, and those of the search about claims.
+    List<String> warnings() {
+        var sentences =
+                new LinkedHashSet<String>(Values.map(loaded.warnings(), ClaimDoubts::describe));
+        evidence.proofs().values().stream()
+                .map(ClaimEvidence.Proof::report)
+                .distinct()
+                .flatMap(it -> new ProofDocument(it, loaded).summaryReport().warnings().stream())
+                .map(Sentence::text)
+                .sorted()
+                .forEach(sentences::add);
+        if (search.report().exploredAll()) {
+            CheckWarnings.of(search.report()).stream()
+                    .filter(it ->
+                            it.kind() != CheckWarnings.Kind.NOT_REACHED
+                                    && loaded.model().claim(it.subjectName()).isPresent())
+                    .map(it -> it.text() + ".")
+                    .filter(text -> sentences.stream().noneMatch(it -> it.endsWith(", " + text)))
+                    .forEach(sentences::add);
+        }
+        evidence.falseInSamples().stream()
+                .filter(name -> !evidence.violations().containsKey(name))
+                .forEach(name -> sentences.add(describeSample(name)));
+        return Values.map(List.copyOf(sentences), this::withoutFolder);
+    }
+
+    private static String describe(Diagnostic warning) {
+        var message = warning.message().replaceAll("\\s*\\R\\s*", " ").replaceFirst("\\.$", "");
+        return warning.file()
+                + (warning.line() > 0 ? ":" + warning.line() : "")
+                + ": "
+                + message
+                + ".";
+    }
+
+    /// An exported README must not depend on where the model was stored.
+    private String withoutFolder(String sentence) {
+        return loaded.warnings().stream()
+                .map(Diagnostic::file)
+                .filter(sentence::startsWith)
+                .findFirst()
+                .map(file ->
+                        sentence.substring(
+                                Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1))
+                .orElse(sentence);
+    }
+}
