@@ -113,6 +113,24 @@ class FailoverWindowTest {
         }
     }
 
+    @Tag("integration")
+    @Test
+    void clusterPageWarnsOfATimerThatOnlyANameSelects() throws IOException {
+        var file = Path.of(correctedModel());
+        Files.writeString(file, Files.readString(file).replace("@Triggered(Trigger.PERIODIC)", ""));
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            window.open(file.toString());
+            window.press(KeyCode.F10);
+            var cluster = window.model().cluster();
+            window.await(cluster.phaseProperty(), ClusterViewModel.Phase.RUNNING::equals);
+            var warning = Fx.call(cluster.startupErrorProperty()::get);
+            assertTrue(warning.startsWith("Warning: SendHeartbeat has a timer"), warning);
+            window.screenshot("cluster-timer-warning");
+            window.click("#end-cluster");
+            window.await(cluster.phaseProperty(), ClusterViewModel.Phase.NONE::equals);
+        }
+    }
+
     private static String awaitLeader(OpenWindow window, String formerLeader) {
         Predicate<ServerStatus> isNewLeader =
                 it -> it.isLeader() && !it.name().equals(formerLeader);
