@@ -236,6 +236,14 @@ class ExportedClaimsTest {
     }
 
     @Test
+    void exportWithoutServersCoversNoneButMeetsTheRequirement() throws IOException {
+        var source = MODEL.replaceAll("record Open.*|\\.send[^;]*|(?s)record Obey[^/]*", "");
+        var run = generate(source, "--require proved");
+        assertEquals(0, run.exit(), run::toString);
+        assertTrue(readme().contains("| no: the export has no servers |"), readme());
+    }
+
+    @Test
     void editedHostsAreNotCovered() throws IOException {
         assertEquals(0, generate(MODEL, "--workers 1").exit());
         Files.writeString(

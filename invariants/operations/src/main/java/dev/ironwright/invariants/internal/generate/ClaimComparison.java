@@ -32,6 +32,8 @@ record ClaimComparison(
         Instance modelled,
         Instance exported) {
 
+    static final String NO_SERVERS_GAP = "the export has no servers";
+
     /// Returns the first reason why the result does not cover the servers.
     Optional<String> firstGap() {
         return Stream.of(ServerDifference.values()).flatMap(it -> gapFrom(it).stream()).findFirst();
@@ -45,8 +47,7 @@ record ClaimComparison(
                             .or(() ->
                                     ServerDifference.unknownFeatureGap(
                                             ModelFeatures.usedBy(exported, claim)));
-            case NO_SERVERS ->
-                    gapIf(servers.generated().server().isEmpty(), "the export has no servers");
+            case NO_SERVERS -> gapIf(servers.generated().server().isEmpty(), NO_SERVERS_GAP);
             case SCHEDULING -> schedulingGap();
             case PARAMETERS ->
                     proof.isPresent()
@@ -180,6 +181,9 @@ record ClaimComparison(
             return Optional.of(
                     "servers accept any number of clients, but the proof restricts it; give that"
                             + " number an unrestricted bound of its own");
+        }
+        if (servers.generated().server().isEmpty()) {
+            return Optional.empty();
         }
         return ClientReferences.firstIn(servers.generated(), exported, countBounds.get())
                 .map("%s may list or count the clients, which servers cannot do"::formatted);

@@ -14,9 +14,6 @@ import java.util.stream.Stream;
 enum ServerDifference {
     UNKNOWN_FEATURE(""),
 
-    /// Some models have no servers. Shared variables that no action uses are constants.
-    NO_SERVERS("Setup.shared PairAction SharedAction HostSharedAction ReadHosts"),
-
     /// A server tries actions in source order and by timers, so it omits executions.
     SCHEDULING(
             """
@@ -64,6 +61,9 @@ enum ServerDifference {
 
     /// Crashes and partitions are unlimited, but only delay steps, because state is durable.
     OUTAGES("Faults.crashes Faults.partitions Faults.kinds Component.TheEnvironment"),
+
+    /// Some models have no servers. This is the last gap, because `--require` accepts it.
+    NO_SERVERS("Setup.shared PairAction SharedAction HostSharedAction ReadHosts"),
 
     /// Real clients do not run the actions of the model's clients.
     CLIENT_BEHAVIOUR(Effect.CONDITION, "Programs KeyValueService Deployment.BoundsSessions"),

@@ -164,7 +164,8 @@ public record Verification(
             if (needsProof && claim.isProvable()) {
                 if (verdict != ClaimVerdict.PROVED) {
                     reasons.add(claim.name + " is not proved.");
-                } else if (claim.gap.isPresent()) {
+                } else if (claim.gap.isPresent()
+                        && !claim.gap.get().equals(ClaimComparison.NO_SERVERS_GAP)) {
                     reasons.add(
                             claim.name
                                     + " is not proved for the servers: "
