@@ -110,7 +110,7 @@ final class PageBanner {
                 .lastReportProperty()
                 .get()
                 .filter(_ -> !qualified.equals(verdict))
-                .map(result -> subject.toCheckDocument(result).summaryReport())
+                .map(subject::summaryOf)
                 .map(summary ->
                         Banner.of(
                                 subject.name(),

@@ -64,13 +64,11 @@ public final class BannerViewModel {
                             configuredModel,
                             Banner.of(
                                     configuredModel.name(),
-                                    configuredModel
-                                            .toCheckDocument(
-                                                    runViewModel
-                                                            .lastReportProperty()
-                                                            .get()
-                                                            .orElseThrow())
-                                            .summaryReport()));
+                                    configuredModel.summaryOf(
+                                            runViewModel
+                                                    .lastReportProperty()
+                                                    .get()
+                                                    .orElseThrow())));
             case RunState.Crashed(var configuredModel, CheckpointException cause) ->
                     new Banner(
                             Severity.BAD,

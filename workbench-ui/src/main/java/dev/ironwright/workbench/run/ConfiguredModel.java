@@ -8,6 +8,7 @@ import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
@@ -121,6 +122,15 @@ public record ConfiguredModel(
     /// Returns the report for a result of [#checkRequest].
     public CheckDocument toCheckDocument(LivenessReport checkReport) {
         return new CheckDocument(checkReport, loadedModel.sources(), prefixTrace.isPresent());
+    }
+
+    /// Returns the summary of a result. Without a counterexample, it includes the warnings about
+    /// the source, which may explain why none was found.
+    public ReportDocument summaryOf(LivenessReport result) {
+        var summary = toCheckDocument(result).summaryReport();
+        return result.report().verdict().counterexample().isPresent()
+                ? summary
+                : summary.withWarnings(loadedModel.warnings());
     }
 
     public String name() {

@@ -131,14 +131,7 @@ public record ProofDocument(
 
     /// Adds the warnings that `check` would give, because a proof of the wrong model also succeeds.
     private void addWarnings(DocumentBuilder out) {
-        for (var warning : loadedModel.warnings()) {
-            var message = warning.message().replaceAll("\\s*\\R\\s*", " ").replaceFirst("\\.$", "");
-            out.addWarning(
-                    warning.file()
-                            + (warning.line() > 0 ? ":" + warning.line() : "")
-                            + ": "
-                            + message);
-        }
+        loadedModel.warnings().forEach(out::addSourceWarning);
         proofReport
                 .findings()
                 .shortCheck()

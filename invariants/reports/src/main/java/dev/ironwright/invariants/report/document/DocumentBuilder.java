@@ -2,6 +2,7 @@ package dev.ironwright.invariants.report.document;
 
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.protocols.loader.Diagnostic;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -66,5 +67,12 @@ public final class DocumentBuilder {
     /// Returns a part of a report, which has no conclusion of its own.
     public ReportDocument build() {
         return build(List.of());
+    }
+
+    /// Adds a warning about the source on one line, after its file's name and line.
+    public void addSourceWarning(Diagnostic warning) {
+        var message = warning.message().replaceAll("\\s*\\R\\s*", " ").replaceFirst("\\.$", "");
+        var file = warning.file().replaceFirst(".*[/\\\\]", "");
+        addWarning(file + (warning.line() > 0 ? ":" + warning.line() : "") + ": " + message);
     }
 }
