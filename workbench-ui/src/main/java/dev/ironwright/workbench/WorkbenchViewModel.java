@@ -160,6 +160,10 @@ public final class WorkbenchViewModel {
                                                 instanceof CompilationState.Ready));
         source.compilationStateProperty().subscribe(_ -> updateEdited.run());
         source.hasUnsavedChangesProperty().subscribe(_ -> updateEdited.run());
+        form.options()
+                .strategy()
+                .optimizationsDisabledProperty()
+                .subscribe(disabled -> source.setOptimizes(!disabled));
         searchRun.stateProperty().subscribe(this::onRunStateChanged);
         form.commandLine()
                 .subscribe(command -> {

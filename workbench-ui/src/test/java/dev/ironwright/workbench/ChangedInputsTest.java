@@ -99,12 +99,35 @@ class ChangedInputsTest {
         assertInstanceOf(Verdict.Violated.class, search());
     }
 
+    @Test
+    void searchWithoutOptimizationsReloadsThePlainClasses() {
+        for (boolean disabled : List.of(true, false)) {
+            window.form().options().strategy().optimizationsDisabledProperty().set(disabled);
+            assertInstanceOf(Verdict.Holds.class, search());
+            var bounds = finishedRun().report().instance().bounds();
+            assertEquals(disabled, bounds.getClass().getDeclaredFields().length == 0);
+        }
+    }
+
+    @Test
+    void passingSearchShowsTheWarningAboutAVacuousClaim() throws IOException {
+        Files.writeString(
+                folder.resolve("Claims.java"),
+                FALSE_CLAIM.replace("host.state().n() == 0", "!host.id().equals(host)"));
+        assertInstanceOf(Verdict.Holds.class, search());
+        var result = window.searchRun().lastReportProperty().get().orElseThrow();
+        var warnings = finishedRun().configuredModel().summaryOf(result).warnings().toString();
+        assertTrue(warnings.matches(".* Claims.java:\\d+: equals compares HostId.*"), warnings);
+    }
+
+    private RunState.Finished finishedRun() {
+        return assertInstanceOf(RunState.Finished.class, window.searchRun().stateProperty().get());
+    }
+
     private Verdict search() {
         window.startSearch();
         assertFalse(window.searchRun().resultOutdatedProperty().get());
-        return assertInstanceOf(RunState.Finished.class, window.searchRun().stateProperty().get())
-                .report()
-                .verdict();
+        return finishedRun().report().verdict();
     }
 
     private Path buildLibrary(int size) throws IOException {

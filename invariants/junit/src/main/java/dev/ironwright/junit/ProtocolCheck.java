@@ -17,10 +17,12 @@ import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ProtocolClass;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 
 import org.opentest4j.AssertionFailedError;
@@ -207,7 +209,7 @@ public final class ProtocolCheck {
         var report = runModelCheck(instance, selectedPlan);
         if (!expectation.isMetBy(report.verdict())
                 && report.verdict() instanceof Verdict.Failed failedVerdict) {
-            var modelWithWraparound = protocol.afterOverflow(loadedModel, failedVerdict.mistake());
+            var modelWithWraparound = afterOverflow(loadedModel, failedVerdict.mistake());
             if (modelWithWraparound.isPresent()) {
                 report = runModelCheck(createInstance(modelWithWraparound.get()), selectedPlan);
                 if (!(report.verdict() instanceof Verdict.Failed)) {
@@ -237,11 +239,19 @@ public final class ProtocolCheck {
     }
 
     private Loaded loadModel() {
-        return loadModel(protocol, variant);
+        return searchPlan.optimizations().enabled()
+                ? loadModel(protocol, variant)
+                : Loader.withOptimizations(false, () -> protocol.load(variant));
     }
 
     static Loaded loadModel(ProtocolClass protocol, Optional<String> variant) {
         return LOADED_MODELS.computeIfAbsent(new CacheKey(protocol, variant), CacheKey::loadModel);
+    }
+
+    private Optional<Loaded> afterOverflow(Loaded loadedModel, Mistake failure) {
+        return Loader.withOptimizations(
+                searchPlan.optimizations().enabled(),
+                () -> protocol.afterOverflow(loadedModel, failure));
     }
 
     private Instance createInstance(Loaded loadedModel) {

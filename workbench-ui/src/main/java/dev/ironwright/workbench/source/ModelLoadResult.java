@@ -36,7 +36,8 @@ record ModelLoadResult(
 
     /// Loads a model. The result includes its source even if that does not compile.
     static ModelLoadResult loadModel(
-            String modelNameOrPath, BackendServices.ModelLoader modelLoader) throws IOException {
+            String modelNameOrPath, BackendServices.ModelLoader modelLoader, boolean optimizes)
+            throws IOException {
         var saveLocation = saveLocation(modelNameOrPath);
         // Read before compiling, so that the next poll detects changes made meanwhile.
         var fileSnapshots =
@@ -45,7 +46,8 @@ record ModelLoadResult(
                         : List.<FileSnapshot>of();
         var inputs = ModelInputs.of(modelNameOrPath, modelLoader.classPathOf(modelNameOrPath));
         try {
-            var loadedModel = modelLoader.open(modelNameOrPath);
+            var loadedModel =
+                    Loader.withOptimizations(optimizes, () -> modelLoader.open(modelNameOrPath));
             var snapshots = saveLocation.isPresent() ? fileSnapshots : sourceSnapshots(loadedModel);
             var compilationState = new CompilationState.Ready(loadedModel);
             return new ModelLoadResult(

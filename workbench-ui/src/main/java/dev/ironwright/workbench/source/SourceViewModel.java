@@ -47,6 +47,8 @@ public final class SourceViewModel {
 
     private final BackgroundJob<Void> compileJob;
     private int pollCount;
+    private boolean optimizes = true;
+    private boolean wasLoadedOptimized = true;
     private final ReadOnlyBooleanWrapper isOpening = new ReadOnlyBooleanWrapper();
 
     public SourceViewModel(BackendServices.ModelLoader modelLoader, Threads threads) {
@@ -147,15 +149,22 @@ public final class SourceViewModel {
     /// The result is discarded if a newer compilation has started meanwhile.
     private void compile(Consumer<ModelLoadResult> onCompiled) {
         var modelToLoad = modelNameOrPath.get();
+        boolean isOptimized = optimizes;
         compilationState.set(new CompilationState.Compiling());
         compileJob.start(
-                () -> ModelLoadResult.loadModel(modelToLoad, modelLoader),
+                () -> ModelLoadResult.loadModel(modelToLoad, modelLoader, isOptimized),
                 loadResult -> {
+                    wasLoadedOptimized = isOptimized;
                     setLoadedInputs(loadResult.inputs());
                     onCompiled.accept(loadResult);
                     runPendingCallback();
                 },
                 this::reportLoadFailure);
+    }
+
+    /// Sets whether [#withCurrentModel] provides a model whose classes are rewritten for speed.
+    public void setOptimizes(boolean enabled) {
+        optimizes = enabled;
     }
 
     /// Sets the action to run when the open model is loaded again from changed files.
@@ -269,7 +278,7 @@ public final class SourceViewModel {
             if (openFiles.showConflict()) {
                 return;
             }
-            if (changedOnDisk) {
+            if (changedOnDisk || optimizes != wasLoadedOptimized) {
                 reload(onModelReady);
             } else {
                 compilationState.get().compiledModel().ifPresent(onModelReady);

@@ -9,6 +9,7 @@ import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.itf.ItfWriter;
 import dev.ironwright.invariants.itf.TraceOrigin;
 import dev.ironwright.invariants.liveness.GoalObstacle;
+import dev.ironwright.invariants.options.SearchOptions;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.launcher.console.Console;
@@ -32,13 +33,32 @@ import java.util.Optional;
 /// @param boundSettings the bounds set explicitly
 /// @param fallbackSettings fallback values, ignored for bounds that the model does not declare
 /// @param selectedClaims the claims to check; empty for all
+/// @param optimizes whether the model's classes are rewritten for speed
 public record ModelChoice(
         String modelName,
         Map<String, String> boundSettings,
         Map<String, String> fallbackSettings,
         List<String> selectedClaims,
         Optional<Network> networkOverride,
-        List<Path> classPath) {
+        List<Path> classPath,
+        boolean optimizes) {
+
+    public ModelChoice(
+            String modelName,
+            Map<String, String> boundSettings,
+            Map<String, String> fallbackSettings,
+            List<String> selectedClaims,
+            Optional<Network> networkOverride,
+            List<Path> classPath) {
+        this(
+                modelName,
+                boundSettings,
+                fallbackSettings,
+                selectedClaims,
+                networkOverride,
+                classPath,
+                true);
+    }
 
     /// A loaded model, instantiated with its bounds.
     public record LoadedModel(String modelName, Loaded compiledModel, Instance instance) {
@@ -107,13 +127,20 @@ public record ModelChoice(
                 Map.of(),
                 options.allValues("--property"),
                 options.networkOverride("--network"),
-                ClassPathOption.parseEntries(options));
+                ClassPathOption.parseEntries(options),
+                !options.hasOption(SearchOptions.NO_OPTIMIZATIONS_OPTION));
     }
 
     /// Returns a copy that selects the given claims, or all claims if the list is empty.
     public ModelChoice withProperties(List<String> claimNames) {
         return new ModelChoice(
-                modelName, boundSettings, fallbackSettings, claimNames, networkOverride, classPath);
+                modelName,
+                boundSettings,
+                fallbackSettings,
+                claimNames,
+                networkOverride,
+                classPath,
+                optimizes);
     }
 
     /// Loads the model. A seeded bug supplies its own bounds, unless they are overridden.
@@ -169,7 +196,7 @@ public record ModelChoice(
 
     public Loaded compileModel() {
         try {
-            return Loader.load(modelName, classPath);
+            return Loader.withOptimizations(optimizes, () -> Loader.load(modelName, classPath));
         } catch (MistakeException e) {
             throw CommandFailure.invalidModel(e, Loader.sources(modelName));
         }

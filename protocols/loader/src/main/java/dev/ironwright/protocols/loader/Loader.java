@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -110,6 +111,16 @@ public final class Loader {
                         || !new SourceOutline(SourceReader.read(path)).declaresType(suffixName));
     }
 
+    /// Runs a task that loads models on the calling thread, and sets whether their streams and
+    /// records are rewritten for speed, as they are by default.
+    ///
+    /// ```java
+    /// Loaded plain = Loader.withOptimizations(false, () -> Loader.load("Ticket.java"));
+    /// ```
+    public static <T> T withOptimizations(boolean enabled, Supplier<T> task) {
+        return ModelClassLoader.withOptimizations(enabled, task);
+    }
+
     /// The absolute class path with which a model was loaded.
     public static List<Path> classPath(Model model) {
         return model.type().getClassLoader() instanceof ModelClassLoader loader
@@ -125,6 +136,13 @@ public final class Loader {
 
     /// Compiles edited sources of a loaded model, such as a mutant, with that model's class path.
     public static Loaded recompile(Model originalModel, List<SourceFile> sources) {
+        boolean optimizes =
+                !(originalModel.type().getClassLoader() instanceof ModelClassLoader loader)
+                        || loader.optimizes();
+        return withOptimizations(optimizes, () -> compileEdited(originalModel, sources));
+    }
+
+    private static Loaded compileEdited(Model originalModel, List<SourceFile> sources) {
         var protocolClass = originalModel.type();
         var compiledModel =
                 CompiledModel.compile(
