@@ -71,13 +71,20 @@ record ClaimDoubts(
     /// Returns a sentence for each finding that fails every requirement.
     List<String> doubts() {
         var sentences = new ArrayList<String>();
+        var vacuousNames = new ArrayList<String>();
         for (var claim : claims) {
             var status = statusOf(claim);
             if (status.verdict() == ClaimVerdict.VACUOUS) {
-                sentences.add(claim.name() + " is " + status.summary() + ".");
+                vacuousNames.add(claim.name());
             } else if (!status.verdict().isFailure() && isRefutedBySample(claim)) {
                 sentences.add(claim.name() + " is false in a state that the prover sampled.");
             }
+        }
+        if (!vacuousNames.isEmpty()) {
+            sentences.add(
+                    TextFormat.joinWithAnd(vacuousNames)
+                            + (vacuousNames.size() == 1 ? " is" : " are")
+                            + " vacuous at the checked bounds.");
         }
         var suspectNames =
                 Values.map(Values.filter(claims, this::hasSourceWarning), ClaimType::name);
