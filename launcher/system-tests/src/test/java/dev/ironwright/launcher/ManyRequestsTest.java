@@ -8,6 +8,7 @@ import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ServerProcesses;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,9 +25,8 @@ import java.util.stream.IntStream;
 class ManyRequestsTest {
 
     private static final int CLIENTS = 1_000;
-    private static final int REQUESTS = 250_000;
 
-    private record Workload(int keys, String padding) {
+    private record Workload(int requests, int keys, String padding) {
 
         String value(int number) {
             return number + padding;
@@ -40,7 +40,7 @@ class ManyRequestsTest {
     private static CompletableFuture<Void> write(
             Client client, Workload load, int writer, int number) {
         int keysPerClient = load.keys() / CLIENTS;
-        if (number == REQUESTS / CLIENTS) {
+        if (number == load.requests() / CLIENTS) {
             return CompletableFuture.completedFuture(null);
         }
         var key = writer + "." + number % keysPerClient;
@@ -63,7 +63,16 @@ class ManyRequestsTest {
     @CsvSource({"25000, 128, -Xmx40m", "25000, 700, -Xmx160m", "100000, 128, -Xmx160m"})
     void answeredRequestsDoNotAccumulateInMemory(int keys, int valueLength, String heap)
             throws Exception {
-        var load = new Workload(keys, "v".repeat(valueLength));
+        assertBoundedMemory(new Workload(250_000, keys, "v".repeat(valueLength)), heap);
+    }
+
+    @Tag("stress")
+    @Test
+    void aMillionRequestsDoNotAccumulateInMemory() throws Exception {
+        assertBoundedMemory(new Workload(1_000_000, 100_000, "v".repeat(128)), "-Xmx160m");
+    }
+
+    private void assertBoundedMemory(Workload load, String heap) throws Exception {
         var service = Service.IRON_RSL;
         var generated = service.generate(folder.resolve("classes"));
         var command = new ArrayList<>(generated.command());
