@@ -8,6 +8,7 @@ import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.CheckWarnings;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.Loaded;
@@ -103,7 +104,8 @@ record ClaimDoubts(
     /// Returns the warnings of the loader and the proofs, and those of the search about claims.
     List<String> warnings() {
         var sentences =
-                new LinkedHashSet<String>(Values.map(loaded.warnings(), ClaimDoubts::describe));
+                new LinkedHashSet<String>(
+                        Values.map(loaded.warnings(), it -> DocumentBuilder.describe(it) + "."));
         evidence.proofs().values().stream()
                 .map(ClaimEvidence.Proof::report)
                 .distinct()
@@ -123,27 +125,6 @@ record ClaimDoubts(
         evidence.falseInSamples().stream()
                 .filter(name -> !evidence.violations().containsKey(name))
                 .forEach(name -> sentences.add(describeSample(name)));
-        return Values.map(List.copyOf(sentences), this::withoutFolder);
-    }
-
-    private static String describe(Diagnostic warning) {
-        var message = warning.message().replaceAll("\\s*\\R\\s*", " ").replaceFirst("\\.$", "");
-        return warning.file()
-                + (warning.line() > 0 ? ":" + warning.line() : "")
-                + ": "
-                + message
-                + ".";
-    }
-
-    /// An exported README must not depend on where the model was stored.
-    private String withoutFolder(String sentence) {
-        return loaded.warnings().stream()
-                .map(Diagnostic::file)
-                .filter(sentence::startsWith)
-                .findFirst()
-                .map(file ->
-                        sentence.substring(
-                                Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1))
-                .orElse(sentence);
+        return List.copyOf(sentences);
     }
 }

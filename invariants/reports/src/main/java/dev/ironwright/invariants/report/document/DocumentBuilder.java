@@ -69,10 +69,14 @@ public final class DocumentBuilder {
         return build(List.of());
     }
 
-    /// Adds a warning about the source on one line, after its file's name and line.
     public void addSourceWarning(Diagnostic warning) {
+        addWarning(describe(warning));
+    }
+
+    /// Returns a warning about the source on one line, without the file's folder or a period.
+    public static String describe(Diagnostic warning) {
         var message = warning.message().replaceAll("\\s*\\R\\s*", " ").replaceFirst("\\.$", "");
         var file = warning.file().replaceFirst(".*[/\\\\]", "");
-        addWarning(file + (warning.line() > 0 ? ":" + warning.line() : "") + ": " + message);
+        return file + (warning.line() > 0 ? ":" + warning.line() : "") + ": " + message;
     }
 }
