@@ -250,8 +250,19 @@ class LivenessProofsTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"environmentTraps", "translationTraps", "declarationTraps"})
+    @MethodSource("declarationTraps")
+    void claimWithFaultyDeclarationsIsNotProved(String source) {
+        assertNotProved(source);
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @MethodSource({"environmentTraps", "translationTraps"})
     void falseClaimIsNotProved(String source) {
+        assertNotProved(source);
+    }
+
+    private static void assertNotProved(String source) {
         var report = prove(source, SOLVER_ONLY);
         assertInstanceOf(ProofOutcome.Undecided.class, report.outcome());
         assertEquals("Done", report.findings().livenessFailure().orElseThrow().claim());
