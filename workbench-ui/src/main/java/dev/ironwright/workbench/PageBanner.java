@@ -1,5 +1,6 @@
 package dev.ironwright.workbench;
 
+import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.VerdictSentence;
@@ -189,25 +190,34 @@ final class PageBanner {
                                 claimsPage.inference().violationsAtOtherBounds().stream()
                                         .map(ReportLine::text))
                         .toList();
+        boolean hasCaveats =
+                severity != Severity.BAD
+                        && knownViolations.isEmpty()
+                        && doubtfulProof().filter(it -> it.proofReport().isProved()).isPresent();
         return new Banner(
-                severity == Severity.GOOD && !knownViolations.isEmpty()
+                hasCaveats || (severity == Severity.GOOD && !knownViolations.isEmpty())
                         ? Severity.CAUTION
                         : severity,
-                headline(claimRows),
+                hasCaveats ? "Proved with caveats: " + modelName.getValue() : headline(claimRows),
                 formatVerdictCounts(claimRows) + describeBounds(claimRows),
                 "",
                 severity == Severity.BAD
                         ? ""
-                        : knownViolations.stream().findFirst().orElseGet(this::failedProofText));
+                        : knownViolations.stream().findFirst().orElseGet(this::proofWarning));
     }
 
-    private String failedProofText() {
+    private String proofWarning() {
+        return doubtfulProof().map(it -> it.verdictSentence().toString()).orElse("");
+    }
+
+    /// Returns the current proof if it failed, or met false or vacuous claims.
+    private Optional<ProofDocument> doubtfulProof() {
         var proof = claimsPage.proof();
         return proof.stateProperty().get() instanceof State.Finished(var _, var document)
-                        && !document.proofReport().isProved()
+                        && document.verdictSentence().severity() != Severity.GOOD
                         && !proof.outdatedProperty().get()
-                ? document.verdictSentence().toString()
-                : "";
+                ? Optional.of(document)
+                : Optional.empty();
     }
 
     /// Shows the verdict of a current proof, or else how to check the claims.

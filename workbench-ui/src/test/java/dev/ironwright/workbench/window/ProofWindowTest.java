@@ -103,7 +103,7 @@ class ProofWindowTest {
                 TURNSTILE.replace(
                         "record NeverNegative(",
                         "record Alarm() implements Message {} record NeverNegative(Packet<Alarm>"
-                            + " alarm, ");
+                                + " alarm, ");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             openProofTab(window, source);
             window.click("#prove-WithinCapacity");
@@ -113,6 +113,8 @@ class ProofWindowTest {
             assertTrue(verdict.contains("A sampled state violates WithinCapacity"), verdict);
             assertTrue(verdict.contains("NeverNegative held only vacuously"), verdict);
             assertFalse(Fx.call(() -> window.shows(".banner-good")));
+            assertEquals(verdict, window.text("#banner-warnings"));
+            assertTrue(window.text(".banner-headline").startsWith("Proved with caveats"));
             window.screenshot("proof-caveats");
         }
     }
