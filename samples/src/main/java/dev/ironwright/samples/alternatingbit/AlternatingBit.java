@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 /// Each value carries a bit, which the receiver acknowledges. The sender retransmits a value
 /// until its bit is acknowledged, and then flips the bit for the next value. Retransmissions
 /// are unlimited, so constraints bound the channel lengths.
-@CompatibleCode(current = "d798b3d5c653fbde", earlier = "834f5a5298eac4b6")
 public final class AlternatingBit implements Protocol<AlternatingBit.Bounds> {
 
     /// The number of distinct values and the maximum channel length.

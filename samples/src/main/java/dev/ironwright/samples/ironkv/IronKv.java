@@ -1,6 +1,5 @@
 package dev.ironwright.samples.ironkv;
 
-import dev.ironwright.protocols.CompatibleCode;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.Network;
@@ -14,9 +13,6 @@ import dev.ironwright.protocols.Setup;
 /// two, and a request to the wrong host is redirected. Messages are numbered, acknowledged and
 /// retransmitted, because the network may lose, duplicate, delay and reorder packets.
 @KeyValueService(transactions = true)
-@CompatibleCode(
-        current = "40cecb67814a95d1",
-        earlier = {"c385d1dfd6adf2c5", "8522bdc9b2fdfe47", "e99de6e519d5f7ed"})
 public final class IronKv
         implements Protocol<Bounds>,
                 HostActions,

@@ -18,9 +18,6 @@ import java.util.stream.LongStream;
 /// as it stands in the Ironclad repository of 2023, with IronFleet's names.
 @KeyValueService(when = "application=key_value", transactions = true)
 @Replicated(Replacement.class)
-@CompatibleCode(
-        current = "e4b07c3f4a4b7b6c",
-        earlier = {"e7d63a37603bcf96", "d0a7c612e958c472", "9b0c7d777f7940d6", "6959f680a9ab3da5"})
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
                 SchedulerActions,

@@ -11,7 +11,6 @@ import java.util.List;
 ///
 /// A process broadcasts a timestamped request. It enters the critical section when all others
 /// have acknowledged the request and it knows of no earlier one.
-@CompatibleCode(current = "0f746169282a0e13", earlier = "705a5c240b3b4f61")
 public final class LamportMutex implements Protocol<LamportMutex.Bounds> {
 
     /// The bounds of the search.

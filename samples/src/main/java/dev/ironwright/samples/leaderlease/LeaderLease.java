@@ -11,7 +11,6 @@ import java.util.Optional;
 /// another only after it has expired on the arbiter's clock. A leader steps down early by the
 /// maximum skew, in case its clock is slow. No revocation message is needed, so the protocol is
 /// safe under network partitions.
-@CompatibleCode(current = "1215685ddfa75983", earlier = "f42ece218266475f")
 public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
 
     /// The bounds of the search.

@@ -11,7 +11,6 @@ import java.util.Set;
 ///
 /// Each voter has one vote, which it persists before replying, so that it cannot vote twice
 /// after a crash. Packets may be lost or duplicated.
-@CompatibleCode(current = "beca2d2ef72847af", earlier = "64a2f01a822684f4")
 public final class LeaderVote implements Protocol<LeaderVote.Bounds> {
 
     /// The bounds of the search.

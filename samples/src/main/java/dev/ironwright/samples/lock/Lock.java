@@ -14,7 +14,6 @@ import java.util.stream.StreamSupport;
 ///
 /// Each transfer carries an increasing epoch number, so that hosts can reject stale transfers.
 /// The lock is safe even though the network may lose, duplicate, delay and reorder packets.
-@CompatibleCode(current = "bf182abb85696a21", earlier = "a26c261cb5e581cf")
 public final class Lock implements Protocol<Lock.Bounds> {
 
     /// The bounds of the search.

@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 /// A holder may skip neighbours when it transfers a lock. The model is a useful benchmark
 /// because its state count has a closed form: (1 + 2(D + D² + … + D^(E-1)))^K for K locks, E
 /// epochs and a maximum transfer distance of D.
-@CompatibleCode(current = "5ed1fddb68641549", earlier = "2dff4f58be22fff4")
 public final class LockRing implements Protocol<LockRing.Bounds> {
 
     /// The bounds of the search.

@@ -1,7 +1,6 @@
 package dev.ironwright.samples.lockserver;
 
 import dev.ironwright.protocols.At;
-import dev.ironwright.protocols.CompatibleCode;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.HostAction;
 import dev.ironwright.protocols.Invariant;
@@ -21,7 +20,6 @@ import dev.ironwright.protocols.When;
 /// A server grants one lock to its clients, over a network that delivers each packet once.
 ///
 /// `MutualExclusion` is true but not inductive: `infer lock-server` finds the missing lemmas.
-@CompatibleCode(current = "06f831c62ee29e43", earlier = "cf6a5dcef3d2ccf2")
 public final class LockServer implements Protocol<LockServer.Bounds> {
 
     ///

@@ -12,9 +12,6 @@ import java.util.List;
 /// once for all slots, and each promise reports the acceptor's last vote in every slot. After a
 /// majority has promised, the leader re-proposes the latest vote in each slot and fills gaps
 /// with no-ops. New commands then need only phase 2.
-@CompatibleCode(
-        current = "b6d8bd7ec47ea745",
-        earlier = {"6dc37a632f4581c0", "798a2699f56709b3"})
 public final class MultiPaxos
         implements Protocol<MultiPaxos.Bounds>, PhaseOne, PhaseTwo, Safety, Goals, Pictures {
 

@@ -19,9 +19,6 @@ import java.util.stream.StreamSupport;
 /// the proposer proposes the value of the latest reported vote, or its own value if there is
 /// none. A value is chosen when a majority votes for it in one ballot, and a learner learns it
 /// by receiving those votes.
-@CompatibleCode(
-        current = "7155540facd0d1fa",
-        earlier = {"94060041ff48cba8", "26b360cd77d5aefe"})
 public final class Paxos implements Protocol<Paxos.Bounds>, PaxosPictures {
 
     /// The bounds of the search.

@@ -13,7 +13,6 @@ import java.util.Set;
 /// Each ballot has its own proposer. The claims are IronFleet's lemmas about messages and
 /// votes, restricted to one slot. Their conjunction is inductive and implies that at most one
 /// value is chosen. `prove` shows that for any number of acceptors; see [MajorityInvariants].
-@CompatibleCode(current = "aaeca29b022d1564", earlier = "4fa3890ff87ffe6b")
 public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvariants {
 
     /// The bounds of the search.

@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 /// One host represents the leaders of all ballots. It stores only the ballots in which it has
 /// proposed, and reads all responses ever sent to it. In contrast, hosts in the `paxos` sample
 /// store the messages that they receive, as an implementation would.
-@CompatibleCode(current = "1aee660641f82b65", earlier = "f2ce994f56144e24")
 public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
 
     /// The bounds of the search.

@@ -17,9 +17,6 @@ import java.util.List;
 /// The network retains every packet, which models loss, duplication and reordering. A leader
 /// therefore sends all possible AppendEntries messages at once, and counts votes and
 /// acknowledgements directly in its inbox.
-@CompatibleCode(
-        current = "af5028988b2e82ce",
-        earlier = {"07ccb3960f9447ef", "af0f5a51420a6307"})
 public final class Raft
         implements Protocol<Raft.Bounds>, Elections, Replication, Safety, Goals, RaftPictures {
 

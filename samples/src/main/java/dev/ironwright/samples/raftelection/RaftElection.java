@@ -3,7 +3,6 @@ package dev.ironwright.samples.raftelection;
 import static dev.ironwright.protocols.Values.*;
 
 import dev.ironwright.protocols.At;
-import dev.ironwright.protocols.CompatibleCode;
 import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Exploring;
@@ -31,7 +30,6 @@ import java.util.Set;
 /// with a majority of the votes becomes the leader.
 ///
 /// `ElectionSafety` is true but not inductive: `infer raft-election` finds the missing lemmas.
-@CompatibleCode(current = "aee622e080f73f6b", earlier = "d132f5511fdf175c")
 public final class RaftElection implements Protocol<RaftElection.Bounds> {
 
     public record Bounds(

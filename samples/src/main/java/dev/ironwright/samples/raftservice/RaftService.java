@@ -18,9 +18,6 @@ import java.util.stream.Collectors;
 /// (9.6). Generated servers run the same actions.
 @KeyValueService(transactions = true)
 @Replicated(Replacement.class)
-@CompatibleCode(
-        current = "b893e7118f843a5b",
-        earlier = {"1447248e3a23c9d8", "57156e0adb0aff9a", "12231cebd0ee7d5e", "4ae87950a12ab2fc"})
 public final class RaftService
         implements Protocol<Bounds>, Elections, Replication, Requests, Safety, Availability, Goals {
 

@@ -19,7 +19,6 @@ import java.util.Set;
 /// previously accepted value is reported. It then announces the decision to the other servers
 /// and the client. Only servers that know the decision serve reads. Each client writes once and
 /// then reads from the next server. The model is ported from Stateright.
-@CompatibleCode(current = "6456e6629010921e", earlier = "dc402c3abd451e7f")
 public final class RegisterPaxos implements Protocol<RegisterPaxos.Bounds> {
 
     /// The register's initial value.

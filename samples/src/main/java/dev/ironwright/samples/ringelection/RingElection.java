@@ -12,7 +12,6 @@ import java.util.Set;
 /// A candidate sends its identifier to its neighbour over a FIFO channel. A node forwards a
 /// higher identifier, which means that it has lost, and discards a lower one. A node that
 /// receives its own identifier becomes the leader.
-@CompatibleCode(current = "dcd276b3c953df79", earlier = "61b4563c6ce6554d")
 public final class RingElection implements Protocol<RingElection.Bounds> {
 
     /// The distinct identifiers of the nodes, in ring order.

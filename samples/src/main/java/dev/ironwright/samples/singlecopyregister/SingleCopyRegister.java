@@ -12,7 +12,6 @@ import java.util.Optional;
 ///
 /// Servers do not communicate, so a read from one can miss a completed write to another. Each
 /// client writes once and then reads from the next server.
-@CompatibleCode(current = "411e4e1e993e8d48", earlier = "660eaea94ec2e199")
 public final class SingleCopyRegister implements Protocol<SingleCopyRegister.Bounds> {
 
     /// The register's initial value.

@@ -13,7 +13,6 @@ import java.util.Set;
 /// transaction manager commits once all have prepared, and may abort at any earlier time. As in
 /// Lamport's TwoPhase specification, the decision is broadcast atomically and hosts do not
 /// crash.
-@CompatibleCode(current = "baf55762326d6bf4", earlier = "a60a6e3c889f0f91")
 public final class TwoPhaseCommit implements Protocol<TwoPhaseCommit.Bounds> {
 
     /// The number of resource managers.

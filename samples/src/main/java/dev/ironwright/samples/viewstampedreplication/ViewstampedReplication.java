@@ -8,7 +8,6 @@ import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.Request;
 /// Based on Liskov and Cowling's "Viewstamped Replication Revisited" (2012). A crashed replica
 /// restores its state from the others. Hosts count quorums directly in their inboxes, so the
 /// counts are not part of their state.
-@CompatibleCode(current = "123223828384333f", earlier = "90d1f80f36b0784c")
 public final class ViewstampedReplication
         implements Protocol<Bounds>,
                 NormalOperation,

@@ -1,25 +1,35 @@
 package dev.ironwright.protocols.generator.parts;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
+
 import dev.ironwright.protocols.CompatibleCode;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 
-import java.util.Arrays;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.stream.Collectors;
 
 /// Writes the server method that reports [CompatibleCode] to the runtime.
 final class CompatibleCodeText {
 
+    /// Declares the digests of the samples, so that people do not copy them with the sources.
+    private static final String SAMPLE_DIGESTS = "/META-INF/ironwright/compatible-code.properties";
+
     private CompatibleCodeText() {}
 
     static Optional<String> methodCode(Class<?> protocolClass) {
-        var declaration = protocolClass.getAnnotation(CompatibleCode.class);
-        if (declaration == null) {
+        var digests = declaredDigests(protocolClass);
+        if (digests.isEmpty()) {
             return Optional.empty();
         }
-        var currentLiteral = digestLiteral(declaration.current(), protocolClass);
+        var currentLiteral = digestLiteral(digests.getFirst(), protocolClass);
         var entriesCode =
-                Arrays.stream(declaration.earlier())
+                digests.stream()
+                        .skip(1)
                         .distinct()
                         .map(digest ->
                                 "Map.entry(%s, %s)"
@@ -35,6 +45,24 @@ final class CompatibleCodeText {
                 }\
                 """
                         .formatted(entriesCode));
+    }
+
+    /// Returns the current digest followed by the earlier ones, or nothing if none is declared.
+    private static List<String> declaredDigests(Class<?> protocolClass) {
+        var annotation = protocolClass.getAnnotation(CompatibleCode.class);
+        if (annotation != null) {
+            return Lists.asList(annotation.current(), annotation.earlier());
+        }
+        var digestsByClass = new Properties();
+        try (var in = CompatibleCodeText.class.getResourceAsStream(SAMPLE_DIGESTS)) {
+            if (in != null) {
+                digestsByClass.load(in);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        var digests = digestsByClass.getProperty(protocolClass.getName(), "");
+        return Splitter.on(' ').omitEmptyStrings().splitToList(digests);
     }
 
     private static String digestLiteral(String digest, Class<?> protocolClass) {
