@@ -38,6 +38,8 @@ import java.util.function.Supplier;
 /// @param catchesUpQuietly whether a lagging replica sends one state request at a time, and does
 ///   not suspect the leader because of requests that others have executed
 /// @param maxStoreBytes the quota of the key-value store; 0 for none, -1 to derive it from the heap
+/// @param joinsSuspicion whether a replica that catches up quietly resumes its view timeout once
+///   the view is suspected; false can stall the service, and exists to replay older journals
 public record Parameters(
         @Default("free") Scheduling scheduler,
         @Default("counter") Application application,
@@ -64,7 +66,9 @@ public record Parameters(
         @Default("false") @Running(value = "true", before = "false") @Tuning
                 boolean catchesUpQuietly,
         @Default("0") @Running(value = "-1", before = "0") @Range(min = -1) @Tuning
-                long maxStoreBytes) {
+                long maxStoreBytes,
+        @Default("true") @Running(value = "true", before = "false") @Tuning
+                boolean joinsSuspicion) {
 
     public Parameters {
         if (maxIntegerVal <= maxLogLength) {

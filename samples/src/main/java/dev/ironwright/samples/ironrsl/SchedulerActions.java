@@ -217,7 +217,11 @@ public interface SchedulerActions {
                 return skip("no request is pending");
             }
             if (parameters.catchesUp() && parameters.catchesUpQuietly() && self.isBehindTheLog()) {
-                return skip("needs a state transfer first");
+                // The transfer may need a new view, and the view change may need this replica.
+                boolean isViewSuspected = !election.currentViewSuspectors().isEmpty();
+                if (!isViewSuspected || !parameters.joinsSuspicion()) {
+                    return skip("needs a state transfer first");
+                }
             }
             return election.requestsReceivedPrevEpochs().isEmpty()
                     ? to(self.withElection(election.resetEpoch(clock, parameters)))

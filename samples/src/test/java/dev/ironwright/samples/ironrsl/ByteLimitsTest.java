@@ -39,7 +39,8 @@ class ByteLimitsTest {
                     LIMIT,
                     LIMIT,
                     true,
-                    0);
+                    0,
+                    true);
     private static final Ballot BALLOT = new Ballot(1, 0);
     private static final RequestBatch BATCH = new RequestBatch(List.of(request(0)));
 
