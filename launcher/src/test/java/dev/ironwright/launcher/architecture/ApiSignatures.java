@@ -2,6 +2,7 @@ package dev.ironwright.launcher.architecture;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.reflect.ClassPath;
 import com.google.common.reflect.TypeToken;
 
 import java.io.IOException;
@@ -31,11 +32,22 @@ final class ApiSignatures {
 
     private ApiSignatures() {}
 
-    /// Prints the types that the manual lists.
-    static void main() throws IOException, ClassNotFoundException {
-        for (var name : listedTypes(Path.of("docs/api.md"))) {
+    /// Prints the types that the manual lists, or the samples' if the argument is `samples`.
+    static void main(String[] arguments) throws IOException, ClassNotFoundException {
+        boolean printsSamples = List.of(arguments).contains("samples");
+        for (var name : printsSamples ? sampleTypes() : listedTypes(Path.of("docs/api.md"))) {
             System.out.println(name + "\n  " + String.join("\n  ", facts(load(name))));
         }
+    }
+
+    private static Set<String> sampleTypes() throws IOException {
+        var types = new TreeSet<String>();
+        for (var type : ClassPath.from(ApiSignatures.class.getClassLoader()).getAllClasses()) {
+            if (type.getName().startsWith("dev.ironwright.samples.") && isAccessible(type.load())) {
+                types.add(type.getName());
+            }
+        }
+        return types;
     }
 
     /// Reads the binary names from the page's table rows: a package, followed by its types.

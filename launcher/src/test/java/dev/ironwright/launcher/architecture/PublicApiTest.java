@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.zip.GZIPInputStream;
 
 /// Checks the public API against `released-api.txt`, the baseline that [ApiSignatures] printed
 /// for the latest release, and against the list in the manual. This class is public so that
 /// its nested examples count as API.
 public class PublicApiTest {
     private static final Path API_PAGE = Path.of("../docs/api.md");
+    private static final String ADVICE = "Keep released names as deprecated forwarders";
 
     @Test
     void manualListsEveryReleasedType() throws IOException {
@@ -41,17 +43,32 @@ public class PublicApiTest {
 
     @Test
     void currentApiIsCompatibleWithTheReleasedApi() throws IOException {
+        assertEquals("", breaksOf(released()), ADVICE);
+    }
+
+    /// The baseline is the union of all releases. `replaced-samples-api.txt` lists the
+    /// members that cannot be declared next to their released successors.
+    @Test
+    void samplesKeepTheirReleasedMembers() throws IOException {
+        var released = readBaseline("released-samples-api.txt.gz");
+        assertTrue(released.containsKey("dev.ironwright.samples.raft.Raft$Bounds"));
+        readBaseline("replaced-samples-api.txt")
+                .forEach((name, facts) ->
+                        assertTrue(released.getOrDefault(name, Set.of()).removeAll(facts), name));
+        assertEquals("", breaksOf(released), ADVICE);
+    }
+
+    private static String breaksOf(Map<String, Set<String>> baseline) {
         var breaks = new ArrayList<String>();
-        released()
-                .forEach((name, facts) -> {
-                    try {
-                        ApiSignatures.breaks(facts, ApiSignatures.load(name))
-                                .forEach(it -> breaks.add(name + " " + it));
-                    } catch (ClassNotFoundException _) {
-                        breaks.add(name + " was removed");
-                    }
-                });
-        assertEquals("", String.join("\n", breaks), "Keep released names as deprecated forwarders");
+        baseline.forEach((name, facts) -> {
+            try {
+                ApiSignatures.breaks(facts, ApiSignatures.load(name))
+                        .forEach(it -> breaks.add(name + " " + it));
+            } catch (ClassNotFoundException _) {
+                breaks.add(name + " was removed");
+            }
+        });
+        return String.join("\n", breaks);
     }
 
     @Test
@@ -103,15 +120,28 @@ public class PublicApiTest {
     }
 
     private static Map<String, Set<String>> released() throws IOException {
-        var file = Resources.getResource(PublicApiTest.class, "released-api.txt");
+        return readBaseline("released-api.txt");
+    }
+
+    private static List<String> readLines(String resource) throws IOException {
+        try (var file = Resources.getResource(PublicApiTest.class, resource).openStream();
+                var in = resource.endsWith(".gz") ? new GZIPInputStream(file) : file) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
+        }
+    }
+
+    /// Reads a baseline. A type that occurs several times has the facts of all occurrences.
+    private static Map<String, Set<String>> readBaseline(String resource) throws IOException {
         var api = new TreeMap<String, Set<String>>();
-        var facts = new TreeSet<String>();
-        for (var line : Resources.readLines(file, StandardCharsets.UTF_8)) {
+        Set<String> facts = new TreeSet<>();
+        for (var line : readLines(resource)) {
             if (line.startsWith(" ")) {
                 facts.add(line.strip());
             } else {
-                facts = new TreeSet<>();
-                api.put(line, facts);
+                facts = api.computeIfAbsent(line, _ -> new TreeSet<>());
             }
         }
         return api;

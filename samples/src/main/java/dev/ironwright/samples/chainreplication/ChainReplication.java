@@ -32,6 +32,18 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         public List<Integer> writeIds() {
             return range(1, writes);
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public List<Integer> places() {
+            return serverIndexes();
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public List<Integer> requests() {
+            return writeIds();
+        }
     }
 
     /// A server in the chain. A crash erases its state.

@@ -200,4 +200,176 @@ public record Bounds(
                 .filter(range -> !range.isEmpty() || careless && range.equals(KeyRange.NONE))
                 .toList();
     }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public int lastRequest() {
+        return maxRequestSeqno();
+    }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public List<Optional<Integer>> settings() {
+        return writableValues();
+    }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Bounds(
+            int hosts,
+            int clients,
+            List<Integer> keys,
+            List<Integer> values,
+            int gets,
+            int sets,
+            int redirects,
+            int shards,
+            int forgeries,
+            boolean careless,
+            boolean ignores,
+            boolean acks,
+            Scheduler scheduler,
+            int resendEvery,
+            int maxSeqno,
+            int maxDelegations,
+            int maxHashtableSize,
+            boolean remembersRequests,
+            boolean remembersDeliveries,
+            boolean recordsHistory,
+            boolean lossy,
+            int underWay,
+            int callers,
+            boolean outage) {
+        this(
+                hosts,
+                clients,
+                keys,
+                values,
+                gets,
+                sets,
+                redirects,
+                shards,
+                forgeries,
+                careless,
+                ignores,
+                acks,
+                scheduler,
+                resendEvery,
+                maxSeqno,
+                maxDelegations,
+                maxHashtableSize,
+                remembersRequests,
+                remembersDeliveries,
+                recordsHistory,
+                lossy,
+                underWay,
+                callers,
+                outage,
+                0);
+    }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Bounds(
+            int hosts,
+            int clients,
+            List<Integer> keys,
+            List<Integer> values,
+            int gets,
+            int sets,
+            int redirects,
+            int shards,
+            int forgeries,
+            boolean careless,
+            boolean ignores,
+            boolean acks,
+            Scheduler scheduler,
+            int resendEvery,
+            int maxSeqno,
+            int maxDelegations,
+            int maxHashtableSize,
+            boolean remembersRequests,
+            boolean remembersDeliveries,
+            boolean recordsHistory,
+            boolean lossy,
+            int underWay) {
+        this(
+                hosts,
+                clients,
+                keys,
+                values,
+                gets,
+                sets,
+                redirects,
+                shards,
+                forgeries,
+                careless,
+                ignores,
+                acks,
+                scheduler,
+                resendEvery,
+                maxSeqno,
+                maxDelegations,
+                maxHashtableSize,
+                remembersRequests,
+                remembersDeliveries,
+                recordsHistory,
+                lossy,
+                underWay,
+                0,
+                false,
+                0);
+    }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Bounds(
+            int hosts,
+            int clients,
+            List<Integer> keys,
+            List<Integer> values,
+            int gets,
+            int sets,
+            int redirects,
+            int shards,
+            int forgeries,
+            boolean careless,
+            boolean ignores,
+            boolean acks,
+            Scheduler scheduler,
+            int resendEvery,
+            int maxSeqno,
+            int maxDelegations,
+            int maxHashtableSize,
+            boolean remembersDeliveries,
+            boolean recordsHistory,
+            boolean lossy,
+            int underWay) {
+        this(
+                hosts,
+                clients,
+                keys,
+                values,
+                gets,
+                sets,
+                redirects,
+                shards,
+                forgeries,
+                careless,
+                ignores,
+                acks,
+                scheduler,
+                resendEvery,
+                maxSeqno,
+                maxDelegations,
+                maxHashtableSize,
+                true,
+                remembersDeliveries,
+                recordsHistory,
+                lossy,
+                underWay,
+                0,
+                false,
+                0);
+    }
 }

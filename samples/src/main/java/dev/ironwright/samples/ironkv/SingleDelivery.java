@@ -90,4 +90,10 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
         return new SingleDelivery(
                 receiveState, PersistentMaps.copyOf(sendState).plus(destination, state));
     }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public AckState to(HostId destination) {
+        return ackState(destination);
+    }
 }

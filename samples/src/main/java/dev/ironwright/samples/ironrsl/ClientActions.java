@@ -31,5 +31,11 @@ public interface ClientActions {
             if (self.answered().contains(seqno)) return skip("already has this reply");
             return to(self.receiveReply(seqno));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public ReceiveReply(Bounds bounds) {
+            this();
+        }
     }
 }

@@ -222,6 +222,128 @@ public final class IronRsl
                     && parameters.application() == Application.COUNTER
                     && parameters.rememberedClients() == 0;
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Scheduling scheduler() {
+            return parameters.scheduler();
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Application application() {
+            return parameters.application();
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public boolean cacheForgets() {
+            return parameters.cacheForgets();
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public int maxBatchSize() {
+            return parameters.maxBatchSize();
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public int maxLogLength() {
+            return parameters.maxLogLength();
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public int maxBatchDelay() {
+            return Math.toIntExact(parameters.maxBatchDelay());
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public int baselineViewTimeoutPeriod() {
+            return Math.toIntExact(parameters.baselineViewTimeoutPeriod());
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public int heartbeatPeriod() {
+            return Math.toIntExact(parameters.heartbeatPeriod());
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public int maxIntegerVal() {
+            return Math.toIntExact(parameters.maxIntegerVal());
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Bounds(
+                int replicas,
+                int clients,
+                int requests,
+                List<Integer> contacts,
+                List<Integer> laterContacts,
+                Scheduling scheduler,
+                Application application,
+                int maxLogLength,
+                int maxBatchSize,
+                int maxBatchDelay,
+                int baselineViewTimeoutPeriod,
+                int heartbeatPeriod,
+                int maxIntegerVal,
+                int slots,
+                int viewChanges,
+                List<Integer> acceptors,
+                List<Integer> learners,
+                List<Integer> timeouts,
+                List<Integer> heartbeats,
+                boolean idleHeartbeats,
+                List<Integer> clocks,
+                List<Integer> heartbeatClocks,
+                boolean cacheForgets,
+                boolean clientsListen,
+                boolean watchCache,
+                boolean recordsHistory,
+                List<Integer> stopped,
+                boolean fair) {
+            this(
+                    replicas,
+                    clients,
+                    requests,
+                    contacts,
+                    laterContacts,
+                    new Parameters(
+                            scheduler,
+                            application,
+                            maxLogLength,
+                            maxBatchSize,
+                            maxBatchDelay,
+                            baselineViewTimeoutPeriod,
+                            heartbeatPeriod,
+                            maxIntegerVal,
+                            cacheForgets,
+                            9,
+                            false,
+                            1,
+                            0,
+                            false),
+                    slots,
+                    viewChanges,
+                    acceptors,
+                    learners,
+                    timeouts,
+                    heartbeats,
+                    idleHeartbeats,
+                    Values.map(clocks, Integer::longValue),
+                    Values.map(heartbeatClocks, Integer::longValue),
+                    clientsListen,
+                    watchCache,
+                    recordsHistory,
+                    stopped,
+                    fair);
+        }
     }
 
     @Override

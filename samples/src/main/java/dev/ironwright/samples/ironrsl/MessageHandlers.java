@@ -25,6 +25,12 @@ public interface MessageHandlers {
             var reply = self.executor().app().replyToRetry(retry, cachedReply.get());
             return to(self).send(reply.client(), new MessageReply(reply.seqno(), reply.reply()));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public ReplyFromCache(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
+        }
     }
 
     /// A replica records a client request, and queues it if it is the leader.
@@ -53,6 +59,12 @@ public interface MessageHandlers {
             if (!wasQueued && next.equals(before)) return skip("already has this request");
             return to(self.with(Replica::proposer, next));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public ProcessRequest(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
+        }
     }
 
     /// Phase 1b: an acceptor promises a ballot that is higher than any it has promised.
@@ -74,6 +86,12 @@ public interface MessageHandlers {
             long point = acceptor.logTruncationPoint();
             return to(self.with(Replica::acceptor, acceptor.withPromise(bal)))
                     .send(in.source(), new Message1b(bal, point, acceptor.votes()));
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Process1a(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
         }
     }
 
@@ -102,6 +120,12 @@ public interface MessageHandlers {
                     self.with(Replica::proposer, proposer.process1b(in.source(), promise))
                             .with(Replica::acceptor, acceptor));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Process1b(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
+        }
     }
 
     /// A replica requests a state transfer if it is behind the new leader's truncation point.
@@ -119,6 +143,12 @@ public interface MessageHandlers {
             if (!c.isReplica(in.source())) return skip("the sender is not a replica");
             if (point <= self.executor().opsComplete()) return skip("needs no state transfer");
             return to(self).broadcast(c.replicas(), new AppStateRequest(in.message().bal(), point));
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public ProcessStartingPhase2(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
         }
     }
 
@@ -144,6 +174,12 @@ public interface MessageHandlers {
             var acceptor = self.acceptor().castVote(proposal, parameters.maxLogLength());
             return to(self.with(Replica::acceptor, acceptor)).broadcast(c.replicas(), vote);
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Process2a(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
+        }
     }
 
     /// A learner records a vote.
@@ -165,6 +201,12 @@ public interface MessageHandlers {
             if (vote.bal().isBefore(learner.maxBallotSeen())) return skip("the ballot is stale");
             if (learner.hasVote(in.source(), vote)) return skip("already has this vote");
             return to(self.with(Replica::learner, learner.process2b(in.source(), vote)));
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Process2b(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
         }
     }
 
@@ -193,6 +235,12 @@ public interface MessageHandlers {
                                     executor.opsComplete(),
                                     executor.app()));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public ProcessAppStateRequest(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
+        }
     }
 
     /// A lagging replica installs a transferred application state.
@@ -211,6 +259,12 @@ public interface MessageHandlers {
             var next = self.installState(in.message());
             if (!parameters.catchesUpQuietly()) return to(next);
             return to(next.withElection(next.election().reflectTransferredState(next.executor())));
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public ProcessAppStateSupply(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
         }
     }
 
@@ -252,6 +306,12 @@ public interface MessageHandlers {
             if (next.equals(self)) return skip("the heartbeat changes nothing");
             return to(next);
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public ProcessHeartbeat(int clock, IronRsl.Bounds bounds) {
+            this(clock, bounds.parameters());
+        }
     }
 
     /// The scheduler's receive step finds no packet.
@@ -262,6 +322,12 @@ public interface MessageHandlers {
         public Outcome<Replica> step(Replica self, Local at) {
             return parameters.runIfScheduled(
                     PROCESS_PACKET, self, () -> skip("has no packet to process"));
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public ProcessNoPacket(int packets, IronRsl.Bounds bounds) {
+            this(packets, bounds.parameters());
         }
     }
 }

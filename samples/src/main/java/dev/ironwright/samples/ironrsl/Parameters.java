@@ -134,4 +134,180 @@ public record Parameters(
     List<Integer> emptyReceives() {
         return scheduler == Scheduling.ROUND_ROBIN ? List.of(0) : List.of();
     }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Parameters(
+            Scheduling scheduler,
+            Application application,
+            int maxLogLength,
+            int maxBatchSize,
+            long maxBatchDelay,
+            long baselineViewTimeoutPeriod,
+            long heartbeatPeriod,
+            long maxIntegerVal,
+            boolean cacheForgets,
+            int maxRequestSize,
+            boolean catchesUp,
+            int catchUpPause,
+            int rememberedClients,
+            boolean restsWhenIdle,
+            boolean catchesUpWithVotes,
+            int maxBatchBytes,
+            int maxLogBytes,
+            int maxQueueBytes,
+            boolean catchesUpQuietly,
+            long maxStoreBytes) {
+        this(
+                scheduler,
+                application,
+                maxLogLength,
+                maxBatchSize,
+                maxBatchDelay,
+                baselineViewTimeoutPeriod,
+                heartbeatPeriod,
+                maxIntegerVal,
+                cacheForgets,
+                maxRequestSize,
+                catchesUp,
+                catchUpPause,
+                rememberedClients,
+                restsWhenIdle,
+                catchesUpWithVotes,
+                maxBatchBytes,
+                maxLogBytes,
+                maxQueueBytes,
+                catchesUpQuietly,
+                maxStoreBytes,
+                true);
+    }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Parameters(
+            Scheduling scheduler,
+            Application application,
+            int maxLogLength,
+            int maxBatchSize,
+            long maxBatchDelay,
+            long baselineViewTimeoutPeriod,
+            long heartbeatPeriod,
+            long maxIntegerVal,
+            boolean cacheForgets,
+            int maxRequestSize,
+            boolean catchesUp,
+            int catchUpPause,
+            int rememberedClients,
+            boolean restsWhenIdle,
+            boolean catchesUpWithVotes,
+            int maxBatchBytes,
+            int maxLogBytes,
+            int maxQueueBytes,
+            boolean catchesUpQuietly) {
+        this(
+                scheduler,
+                application,
+                maxLogLength,
+                maxBatchSize,
+                maxBatchDelay,
+                baselineViewTimeoutPeriod,
+                heartbeatPeriod,
+                maxIntegerVal,
+                cacheForgets,
+                maxRequestSize,
+                catchesUp,
+                catchUpPause,
+                rememberedClients,
+                restsWhenIdle,
+                catchesUpWithVotes,
+                maxBatchBytes,
+                maxLogBytes,
+                maxQueueBytes,
+                catchesUpQuietly,
+                0,
+                true);
+    }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Parameters(
+            Scheduling scheduler,
+            Application application,
+            int maxLogLength,
+            int maxBatchSize,
+            long maxBatchDelay,
+            long baselineViewTimeoutPeriod,
+            long heartbeatPeriod,
+            long maxIntegerVal,
+            boolean cacheForgets,
+            int maxRequestSize,
+            boolean catchesUp,
+            int catchUpPause,
+            int rememberedClients,
+            boolean restsWhenIdle,
+            boolean catchesUpWithVotes) {
+        this(
+                scheduler,
+                application,
+                maxLogLength,
+                maxBatchSize,
+                maxBatchDelay,
+                baselineViewTimeoutPeriod,
+                heartbeatPeriod,
+                maxIntegerVal,
+                cacheForgets,
+                maxRequestSize,
+                catchesUp,
+                catchUpPause,
+                rememberedClients,
+                restsWhenIdle,
+                catchesUpWithVotes,
+                0,
+                0,
+                0,
+                false,
+                0,
+                true);
+    }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Parameters(
+            Scheduling scheduler,
+            Application application,
+            int maxLogLength,
+            int maxBatchSize,
+            long maxBatchDelay,
+            long baselineViewTimeoutPeriod,
+            long heartbeatPeriod,
+            long maxIntegerVal,
+            boolean cacheForgets,
+            int maxRequestSize,
+            boolean catchesUp,
+            int catchUpPause,
+            int rememberedClients,
+            boolean restsWhenIdle) {
+        this(
+                scheduler,
+                application,
+                maxLogLength,
+                maxBatchSize,
+                maxBatchDelay,
+                baselineViewTimeoutPeriod,
+                heartbeatPeriod,
+                maxIntegerVal,
+                cacheForgets,
+                maxRequestSize,
+                catchesUp,
+                catchUpPause,
+                rememberedClients,
+                restsWhenIdle,
+                false,
+                0,
+                0,
+                0,
+                false,
+                0,
+                true);
+    }
 }

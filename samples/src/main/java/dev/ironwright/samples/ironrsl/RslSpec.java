@@ -36,6 +36,12 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
             }
             return batches;
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Bounds(Application application, int clients, int requests, int maxBatchSize) {
+            this(application, clients, requests, maxBatchSize, 0);
+        }
     }
 
     /// The machine's state, all requests that it has executed, and all replies.

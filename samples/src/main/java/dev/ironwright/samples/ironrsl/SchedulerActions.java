@@ -40,6 +40,12 @@ public interface SchedulerActions {
             return to(self.with(Replica::proposer, proposer.enterNewView()))
                     .broadcast(c.replicas(), new Message1a(view));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public MaybeEnterNewViewAndSend1a(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
+        }
     }
 
     /// Action 2: a quorum has promised, and the leader starts to propose.
@@ -60,6 +66,12 @@ public interface SchedulerActions {
                     .broadcast(
                             c.replicas(),
                             new StartingPhase2(proposer.maxBallotISent1a(), truncationPoint));
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public MaybeEnterPhase2(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
         }
     }
 
@@ -115,6 +127,12 @@ public interface SchedulerActions {
             return to(self.with(Replica::proposer, next))
                     .broadcast(c.replicas(), new Message2a(next.maxBallotISent1a(), opn, batch));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public MaybeNominateValueAndSend2a(int clock, IronRsl.Bounds bounds) {
+            this(clock, bounds.parameters());
+        }
     }
 
     /// Action 4: a replica truncates its log to the slot that a quorum is known to have
@@ -137,6 +155,12 @@ public interface SchedulerActions {
                     self.with(Replica::acceptor, self.acceptor().truncateLog(opn))
                             .with(Replica::learner, learner));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public TruncateLogBasedOnCheckpoints(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
+        }
     }
 
     /// Action 5: a quorum has voted for a batch in the next slot, which is hereby decided.
@@ -158,6 +182,12 @@ public interface SchedulerActions {
             var batch = tuple.get().candidateLearnedValue();
             var nextExecutor = executor.recordDecision(batch, self.learner().maxBallotSeen());
             return to(self.with(Replica::executor, nextExecutor));
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public MaybeMakeDecision(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
         }
     }
 
@@ -198,6 +228,12 @@ public interface SchedulerActions {
             return new Outcome.Move<>(
                     next.with(Replica::executor, executor), replySends, Optional.empty());
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public MaybeExecute(IronRsl.Bounds bounds) {
+            this(bounds.parameters());
+        }
     }
 
     /// Action 7: on a view timeout, a replica suspects the leader if a request is overdue, and
@@ -229,6 +265,12 @@ public interface SchedulerActions {
                             self.withElection(
                                     election.suspectCurrentView(at.index(), clock, parameters)));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public CheckForViewTimeout(int clock, IronRsl.Bounds bounds) {
+            this(clock, bounds.parameters());
+        }
     }
 
     /// Action 8: a quorum suspects the view, and the replica enters the next one.
@@ -253,6 +295,12 @@ public interface SchedulerActions {
                     self.withElection(
                             election.enterNextView(c.replicas().size(), clock, parameters)));
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public CheckForQuorumOfViewSuspicions(int clock, IronRsl.Bounds bounds) {
+            this(clock, bounds.parameters());
+        }
     }
 
     /// Action 9: a replica broadcasts a heartbeat.
@@ -270,6 +318,12 @@ public interface SchedulerActions {
             long next = parameters.boundedSum(clock, parameters.heartbeatPeriod());
             return to(self.with(Replica::nextHeartbeatTime, next))
                     .broadcast(c.replicas(), self.heartbeat(at.index()));
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public MaybeSendHeartbeat(int clock, IronRsl.Bounds bounds) {
+            this(clock, bounds.parameters());
         }
     }
 }

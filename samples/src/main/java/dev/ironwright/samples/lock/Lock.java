@@ -42,6 +42,12 @@ public final class Lock implements Protocol<Lock.Bounds> {
         boolean allowsTransfer() {
             return lastEpoch > 1;
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public List<Long> epochsOrNone() {
+            return epochsFromZero();
+        }
     }
 
     /// A host on the ring.

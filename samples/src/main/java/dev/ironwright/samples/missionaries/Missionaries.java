@@ -23,6 +23,12 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
         public List<Integer> passengerCounts() {
             return range(0, boat);
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public List<Integer> seats() {
+            return passengerCounts();
+        }
     }
 
     /// A bank of the river.

@@ -47,6 +47,18 @@ public final class MultiPaxos
         public boolean canLeaveLogGaps() {
             return lastSlot > 1 && lastBallot > 1;
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public boolean gapsAreFilled() {
+            return canLeaveLogGaps();
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public boolean leadersAlternate() {
+            return canChangeLeader();
+        }
     }
 
     @Override

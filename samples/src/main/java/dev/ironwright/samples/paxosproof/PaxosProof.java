@@ -7,6 +7,7 @@ import dev.ironwright.protocols.*;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A small model of single-decree Paxos with an inductive invariant.
 ///
@@ -35,6 +36,18 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         /// The possible values of an acceptor's promise: a ballot, or 0.
         public List<Integer> promisedBallotRange() {
             return range(0, lastBallot);
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public List<Integer> promises() {
+            return promisedBallotRange();
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Stream<Integer> numbers() {
+            return ballots().stream();
         }
     }
 
@@ -168,6 +181,12 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         @Override
         public boolean holds() {
             return ProofInvariants.areMajorityVotes(one, other, bounds);
+        }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public SomethingIsChosen(Packet<Accepted> one, Packet<Accepted> other) {
+            this(one, other, new Bounds(3, 2));
         }
     }
 

@@ -39,4 +39,51 @@ public record Parameters(
     long staggeredTimeout(Local at) {
         return electionTimeout + electionTimeout * at.index() / at.role().size();
     }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Parameters(
+            int members,
+            long electionTimeout,
+            long heartbeatPeriod,
+            boolean preVote,
+            int logLength,
+            int batchSize,
+            int bufferBytes,
+            long catchUpTimeout,
+            boolean legacy) {
+        this(
+                members,
+                electionTimeout,
+                heartbeatPeriod,
+                preVote,
+                logLength,
+                batchSize,
+                bufferBytes,
+                catchUpTimeout,
+                legacy,
+                0);
+    }
+
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Parameters(
+            int members,
+            long electionTimeout,
+            long heartbeatPeriod,
+            boolean preVote,
+            int logLength,
+            int batchSize) {
+        this(
+                members,
+                electionTimeout,
+                heartbeatPeriod,
+                preVote,
+                logLength,
+                batchSize,
+                16000000,
+                0,
+                false,
+                0);
+    }
 }

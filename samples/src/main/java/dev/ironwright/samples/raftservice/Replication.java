@@ -106,6 +106,12 @@ public interface Replication {
                             in.source(), progress.acknowledge(ack.index(), ack.round()));
             return Leading.advanceCommitIndex(self.with(Server::part, next), at, parameters);
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public CountCopies() {
+            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0));
+        }
     }
 
     /// The leader resends from an earlier index after a follower rejects its entries.

@@ -20,6 +20,12 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         public List<Integer> allActors() {
             return range(1, actors);
         }
+
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public List<Integer> everybody() {
+            return allActors();
+        }
     }
 
     /// The kind of access requested.

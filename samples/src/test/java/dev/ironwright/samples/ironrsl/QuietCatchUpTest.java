@@ -21,7 +21,7 @@ class QuietCatchUpTest {
     private static final String FILE = "catch-up-stalls.scenario";
     private static final String TIMEOUT_IS_SUSPENDED =
             "check: not enabled replica2: CheckForViewTimeout because needs a state transfer"
-                + " first\n";
+                    + " first\n";
 
     private static String stepsBefore(String line) throws IOException {
         var text =
