@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.protocols.generator.Generator;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.runtime.ClusterCommands;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +58,7 @@ class ReleasedCodeDigestTest {
         return Objects.requireNonNull(CODE_BY_SERVICE.get(service));
     }
 
-    /// Every released digest has a row here and an entry in the model's `earlier`.
+    /// Every superseded digest has a row here and an entry in `compatible-code.properties`.
     @ParameterizedTest
     @CsvSource({
         "iron-rsl, e7d63a37603bcf96",
@@ -62,7 +66,8 @@ class ReleasedCodeDigestTest {
         "raft-service, 1447248e3a23c9d8",
         "iron-rsl, d0a7c612e958c472",
         "iron-kv, 8522bdc9b2fdfe47",
-        "raft-service, 12231cebd0ee7d5e"
+        "raft-service, 12231cebd0ee7d5e",
+        "iron-rsl, e4b07c3f4a4b7b6c"
     })
     void builtInServiceIsDeclaredCompatibleWithItsReleasedCode(
             String service, String releasedDigest) {
@@ -70,8 +75,8 @@ class ReleasedCodeDigestTest {
         assertEquals(
                 code.codeDigest(),
                 code.compatibleCodeDigests().get(releasedDigest),
-                ("The code of %s has changed. If it behaves as before, set current = \"%s\" in its"
-                     + " @CompatibleCode, and add the old value to earlier if it was released.")
+                ("The code of %s has changed. If it behaves as before, put %s first in"
+                     + " compatible-code.properties, and keep the old value if it was released.")
                         .formatted(service, code.codeDigest()));
     }
 
@@ -104,7 +109,7 @@ class ReleasedCodeDigestTest {
         assertEquals(
                 code.codeDigest(),
                 code.compatibleCodeDigests().get(earlierDigest),
-                "If " + sample + " behaves as before, update current in its @CompatibleCode.");
+                "If " + sample + " behaves as before, update compatible-code.properties.");
     }
 
     @ParameterizedTest
@@ -132,6 +137,34 @@ class ReleasedCodeDigestTest {
                                 configFile.toString()),
                         new PrintStream(OutputStream.nullOutputStream())));
         assertStoredResponses(service, configFile, "backup-expected.tsv");
+    }
+
+    @Test
+    void editedCopyOfASampleDoesNotInheritItsCompatibility() throws IOException {
+        var source =
+                Loader.sources("lock").files().stream()
+                        .map(file ->
+                                new SourceFile(
+                                        file.name(),
+                                        file.text().replace("self.epoch + 1", "self.epoch + 2")))
+                        .toList();
+        var code =
+                GeneratedServers.compile(Generator.generate(Loader.compile(source)), folder).code();
+        assertFalse(code.compatibleCodeDigests().containsValue(code.codeDigest()));
+    }
+
+    /// Release cee13771 wrote this archive while it was stalled as in `catch-up-stalls.scenario`,
+    /// after two increments. In the journal of replica 2, a timeout that now expires does not.
+    @Test
+    void stalledIronRslClusterReplaysItsJournalAndRecovers() throws Exception {
+        ServerRecoveryTest.extractArchive("stalled-iron-rsl.zip", folder);
+        var code = codeOf("iron-rsl");
+        try (var cluster = new SteppedCluster(folder, code, 3)) {
+            cluster.run(10_000); // Advances the clock beyond the journals' time.
+            cluster.startWithout(1, code, code.parameters());
+            cluster.run(3000);
+            assertEquals("4", cluster.ask("increment"));
+        }
     }
 
     /// Checks the responses after the upgrade, and again after a crash of the new code.

@@ -82,8 +82,13 @@ final class SteppedCluster implements AutoCloseable {
 
     /// Starts the servers that are not running.
     void start(HostCode code, Map<String, String> parameters) throws IOException {
+        startWithout(-1, code, parameters);
+    }
+
+    /// Starts the servers that are not running, except for the one with the given index.
+    void startWithout(int index, HostCode code, Map<String, String> parameters) throws IOException {
         for (var name : servers) {
-            if (!loops.containsKey(name)) {
+            if (name.index() != index && !loops.containsKey(name)) {
                 start(new HostSetup(code, name, servers, parameters));
             }
         }
