@@ -44,7 +44,7 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
             for (var path : writer.editedPaths(project.files())) {
                 changedFiles.put(path, TextFile.read(projectFolder.resolve(path)));
             }
-            for (var path : javaFilePaths(projectFolder)) {
+            for (var path : javaFilePaths(projectFolder, MAIN_SOURCE_FOLDER)) {
                 if (!writer.wasGenerated(path) && project.file(path).isEmpty()) {
                     addedFiles.put(path, TextFile.read(projectFolder.resolve(path)));
                 }
@@ -58,8 +58,8 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
         }
     }
 
-    private static List<String> javaFilePaths(Path projectFolder) throws IOException {
-        var sourceFolder = projectFolder.resolve(MAIN_SOURCE_FOLDER);
+    static List<String> javaFilePaths(Path projectFolder, String subfolder) throws IOException {
+        var sourceFolder = projectFolder.resolve(subfolder);
         if (!Files.isDirectory(sourceFolder)) {
             return List.of();
         }

@@ -15,7 +15,7 @@ import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.Evidence;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.Generator;
-import dev.ironwright.protocols.generator.HandWritten;
+import dev.ironwright.protocols.generator.KeptEdits;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Loaded;
@@ -74,15 +74,17 @@ public record CodeGeneration(
                 ServerParameters.withDefaults(
                         Generator.generate(loadedModel),
                         ServerDefaults.serverDefaults(loadedModel, instance, explicitBounds));
-        var editedFiles =
+        var edits =
                 outputOptions.keepsEditedFiles
-                        ? HandWritten.in(outputOptions.folder, withRuntime(project))
-                        : HandWritten.NONE;
+                        ? KeptEdits.in(outputOptions.folder, withRuntime(project))
+                        : KeptEdits.NONE;
+        var editedFiles = edits.files();
         var search =
                 new ModelCheck(instance, modelCheck.searchPlan().withDeadlock(false).withAllCells())
                         .run(control, listener);
         var report = search.report();
         var document = new GenerationDocument(report, editedFiles);
+        edits.conflicts().forEach(name -> document.addNote(conflictWarning(name)));
         if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
             return document.modelErrorResult(error, loadedModel.sources());
         }
@@ -103,11 +105,7 @@ public record CodeGeneration(
             return document.unverifiedResult(shortfalls);
         }
         return compareAndWrite(
-                VerificationReadme.addTo(project, verification),
-                editedFiles,
-                report,
-                document,
-                control);
+                VerificationReadme.addTo(project, verification), edits, report, document, control);
     }
 
     private ClaimEvidence attemptProof(
@@ -159,10 +157,11 @@ public record CodeGeneration(
 
     private GenerationResult compareAndWrite(
             GeneratedProject project,
-            HandWritten editedFiles,
+            KeptEdits edits,
             Report report,
             GenerationDocument document,
             Control control) {
+        var editedFiles = edits.files();
         var projectWithEdits = editedFiles.in(project);
         var serverSettings = ServerParameters.startValuesOf(projectWithEdits);
         var stepCollector = new ConformanceStepCollector(report, serverSettings, control);
@@ -185,7 +184,7 @@ public record CodeGeneration(
                 var evidence =
                         evidenceFrom(report, document.verdictLabel(), comparisonCounts.cells());
                 var fullProject = withRuntime(project.checked(evidence));
-                writeProject(fullProject, editedFiles);
+                writeProject(fullProject, edits, document);
                 project.missingServerNotice().ifPresent(document::addMissingServerNotice);
                 for (var timer : ServerTrial.describeTimers(projectWithEdits)) {
                     document.addNote(new Sentence(Severity.NEUTRAL, "timer: ", timer));
@@ -214,11 +213,25 @@ public record CodeGeneration(
                 comparedStepCount);
     }
 
-    private void writeProject(GeneratedProject project, HandWritten editedFiles) {
+    private static Sentence conflictWarning(String declarationName) {
+        return Sentence.caution(
+                "Warning: ",
+                "your edit of "
+                        + declarationName
+                        + " conflicts with a change in this release, which was not applied. Compare"
+                        + " it with an export to another folder.");
+    }
+
+    private void writeProject(
+            GeneratedProject project, KeptEdits edits, GenerationDocument document) {
         if (outputOptions.overwritesFiles) {
             project.replaceIn(outputOptions.folder);
         } else {
-            project.writeTo(outputOptions.folder, editedFiles);
+            edits.write(project, outputOptions.folder);
+            for (var path : edits.updatedTexts().keySet()) {
+                document.addNote(
+                        new Sentence(Severity.NEUTRAL, "merged: ", path + " (backup in .orig)"));
+            }
         }
     }
 }

@@ -2,21 +2,18 @@ package dev.ironwright.protocols.generator.internal;
 
 import dev.ironwright.protocols.generator.GeneratedFile;
 import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.parts.ServerDefaultsText;
 import dev.ironwright.protocols.internal.Spaces;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads and sets the parameter values with which a generated project's servers start.
 public final class ServerParameters {
 
-    private static final Pattern DEFAULTS_DECLARATION =
-            Pattern.compile("(?s)\\bPARAMETERS\\s*=.*?\\);\\R");
-    private static final Pattern DEFAULT_VALUE_LITERAL = Pattern.compile("\"([^\"=]+)=([^\"]*)\"");
     private static final Pattern CONFIGURATION_SETTING =
             Pattern.compile("(?m)^\\h*set\\.([^\\s=]+)\\h*=\\h*\"?(.*?)\"?(?:\\h+#.*)?\\h*$");
 
@@ -25,11 +22,9 @@ public final class ServerParameters {
     /// Returns the server class's defaults, overridden by the project's `cluster.conf`.
     public static Map<String, String> startValuesOf(GeneratedProject project) {
         var valuesByParameter = new LinkedHashMap<String, String>();
-        serverFile(project).stream()
-                .flatMap(file -> DEFAULTS_DECLARATION.matcher(file.text()).results())
-                .flatMap(defaultsDeclaration ->
-                        DEFAULT_VALUE_LITERAL.matcher(defaultsDeclaration.group()).results())
-                .forEach(match -> valuesByParameter.put(match.group(1), match.group(2)));
+        serverFile(project)
+                .ifPresent(file ->
+                        valuesByParameter.putAll(ServerDefaultsText.defaultsOf(file.text())));
         project.file("cluster.conf").stream()
                 .flatMap(file -> file.text().lines().map(Spaces::strip))
                 .flatMap(line -> CONFIGURATION_SETTING.matcher(line).results())
@@ -46,33 +41,11 @@ public final class ServerParameters {
         serverFile(project)
                 .ifPresent(file -> {
                     var updatedSource =
-                            DEFAULTS_DECLARATION
-                                    .matcher(file.text())
-                                    .replaceFirst(match ->
-                                            Matcher.quoteReplacement(
-                                                    replaceDefaults(
-                                                            match.group(), valuesByParameter)));
+                            ServerDefaultsText.withDefaults(file.text(), valuesByParameter);
                     files.set(files.indexOf(file), new GeneratedFile(file.path(), updatedSource));
                 });
         return new GeneratedProject(
                 project.name(), files, project.actions(), project.hosts(), project.types());
-    }
-
-    private static String replaceDefaults(
-            String defaultsDeclaration, Map<String, String> valuesByParameter) {
-        return DEFAULT_VALUE_LITERAL
-                .matcher(defaultsDeclaration)
-                .replaceAll(match -> {
-                    var newDefault = valuesByParameter.get(match.group(1));
-                    return Matcher.quoteReplacement(
-                            newDefault == null
-                                    ? match.group()
-                                    : toStringLiteral(match.group(1) + "=" + newDefault));
-                });
-    }
-
-    private static String toStringLiteral(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     private static Optional<GeneratedFile> serverFile(GeneratedProject project) {

@@ -1,23 +1,17 @@
 package dev.ironwright.protocols.generator.parts;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 
 import dev.ironwright.protocols.CompatibleCode;
+import dev.ironwright.protocols.generator.source.SampleHistory;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Collectors;
 
 /// Writes the server method that reports [CompatibleCode] to the runtime.
 final class CompatibleCodeText {
-
-    /// Declares the digests of the samples, so that people do not copy them with the sources.
-    private static final String SAMPLE_DIGESTS = "/META-INF/ironwright/compatible-code.properties";
 
     private CompatibleCodeText() {}
 
@@ -53,16 +47,7 @@ final class CompatibleCodeText {
         if (annotation != null) {
             return Lists.asList(annotation.current(), annotation.earlier());
         }
-        var digestsByClass = new Properties();
-        try (var in = CompatibleCodeText.class.getResourceAsStream(SAMPLE_DIGESTS)) {
-            if (in != null) {
-                digestsByClass.load(in);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        var digests = digestsByClass.getProperty(protocolClass.getName(), "");
-        return Splitter.on(' ').omitEmptyStrings().splitToList(digests);
+        return SampleHistory.codeDigests(protocolClass);
     }
 
     private static String digestLiteral(String digest, Class<?> protocolClass) {

@@ -1,0 +1,42 @@
+package dev.ironwright.protocols.generator.source;
+
+import com.google.common.base.Splitter;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+
+/// Reads what the samples' jar records about earlier releases. That data is not in the samples'
+/// sources, because people copy them.
+public final class SampleHistory {
+
+    private SampleHistory() {}
+
+    /// Returns a protocol's current code digest followed by the compatible ones, or nothing.
+    public static List<String> codeDigests(Class<?> protocolClass) {
+        var digests = read("compatible-code").getProperty(protocolClass.getName(), "");
+        return Splitter.on(' ').omitEmptyStrings().splitToList(digests);
+    }
+
+    /// Returns the argument for a component that an exported record has gained.
+    public static Optional<String> addedArgument(String recordName, String component) {
+        return Optional.ofNullable(
+                read("added-components").getProperty(recordName + "." + component));
+    }
+
+    private static Properties read(String name) {
+        var properties = new Properties();
+        try (var in =
+                SampleHistory.class.getResourceAsStream(
+                        "/META-INF/ironwright/" + name + ".properties")) {
+            if (in != null) {
+                properties.load(in);
+            }
+            return properties;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
