@@ -45,6 +45,6 @@
   <!-- These constructors are released API. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="ParameterNumber"/>
-    <property name="files" value="(explorer.Census|parts.Readme|steps.HostCode|runtime.ClusterConfiguration)\.java"/>
+    <property name="files" value="(explorer.Census|parts.Readme|steps.HostCode|runtime.ClusterConfiguration|ironkv.Bounds|ironrsl.(IronRsl|Parameters)|raftservice.Parameters)\.java"/>
   </module>
 </module>
