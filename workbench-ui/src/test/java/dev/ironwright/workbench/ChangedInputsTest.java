@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.loader.ModelJar;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
@@ -116,7 +117,9 @@ class ChangedInputsTest {
                 FALSE_CLAIM.replace("host.state().n() == 0", "!host.id().equals(host)"));
         assertInstanceOf(Verdict.Holds.class, search());
         var result = window.searchRun().lastReportProperty().get().orElseThrow();
-        var warnings = finishedRun().configuredModel().summaryOf(result).warnings().toString();
+        var summary = finishedRun().configuredModel().summaryOf(result);
+        assertEquals(Severity.CAUTION, summary.conclusion().getFirst().severity());
+        var warnings = summary.warnings().toString();
         assertTrue(warnings.matches(".* Claims.java:\\d+: equals compares HostId.*"), warnings);
     }
 

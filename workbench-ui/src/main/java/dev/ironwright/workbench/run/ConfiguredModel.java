@@ -9,6 +9,7 @@ import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.document.SourceWarnings;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
@@ -130,7 +131,7 @@ public record ConfiguredModel(
         var summary = toCheckDocument(result).summaryReport();
         return result.report().verdict().counterexample().isPresent()
                 ? summary
-                : summary.withWarnings(loadedModel.warnings());
+                : SourceWarnings.of(loadedModel).addTo(summary);
     }
 
     public String name() {

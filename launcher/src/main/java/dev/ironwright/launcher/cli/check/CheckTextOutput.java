@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 
 import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.document.SourceWarnings;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
@@ -57,6 +58,8 @@ record CheckTextOutput(Console console, ParsedOptions parsedOptions) implements 
                         checkResult,
                         loadedModel.compiledModel().sources(),
                         parsedOptions.hasOption("--from"));
-        console.print(document.fullReport().withNote(traceFileNote.or(() -> saveTraceHint)));
+        var qualified =
+                SourceWarnings.of(loadedModel.compiledModel()).qualify(document.fullReport());
+        console.print(qualified.withNote(traceFileNote.or(() -> saveTraceHint)));
     }
 }

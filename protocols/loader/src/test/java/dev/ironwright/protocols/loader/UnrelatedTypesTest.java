@@ -20,6 +20,7 @@ class UnrelatedTypesTest {
             record Ping() implements Signal {}
             record Pong() implements Signal {}
             enum Phase { IDLE {}, BUSY }
+            static <T> boolean has(Collection<? extends T> all, T x) { return all.contains(x); }
             static boolean equals(int a, String b) { return true; }
             static <T, M extends Signal, L extends List<L>> List<?> all(
                     At<Host> host, HostId id, Set<HostId> ids, List<At<Host>> hosts,
@@ -27,7 +28,7 @@ class UnrelatedTypesTest {
                     Set<? extends Signal> sent, Table<HostId, Integer, String> table,
                     Packet<?> packet, T any, M bounded, L nested) {
                 return Arrays.<Object>asList(
-            %s
+            EXPRESSIONS
                 );
             }
             """;
@@ -38,6 +39,7 @@ class UnrelatedTypesTest {
                 """
                 ids.contains(host)
                 ids.contains(host.state())
+                has(ids, host)
                 id.equals(host)
                 Objects.equals(host, id)
                 leader.equals(id)
@@ -72,6 +74,8 @@ class UnrelatedTypesTest {
         var expressions =
                 """
                 ids.contains(host.id())
+                has(ids, id)
+                has(sent, new Ping())
                 ids.contains(any)
                 ids.contains(null)
                 ids.equals(Set.of())
@@ -126,7 +130,9 @@ class UnrelatedTypesTest {
     private static List<String> reportedAmong(String expressions) {
         var file =
                 ModelText.with(
-                        IMPORTS, SCOPE.formatted(expressions.lines().collect(joining("\n,\n"))));
+                        IMPORTS,
+                        SCOPE.replace(
+                                "EXPRESSIONS", expressions.lines().collect(joining("\n,\n"))));
         var lines = file.text().lines().toList();
         return Compilation.compile(List.of(file), List.of()).warnings().stream()
                 .filter(it -> it.message().contains("unrelated"))

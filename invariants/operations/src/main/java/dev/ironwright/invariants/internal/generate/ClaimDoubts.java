@@ -8,7 +8,7 @@ import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.CheckWarnings;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.SourceWarnings;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.Loaded;
@@ -24,9 +24,7 @@ import java.util.List;
 record ClaimDoubts(
         Loaded loaded, List<ClaimType> claims, LivenessReport search, ClaimEvidence evidence) {
 
-    /// A [Diagnostic] has no kind, so these warnings are recognized by their text.
-    private static final String UNRELATED_TYPES = " with the unrelated type ";
-
+    /// A [Diagnostic] has no kind, so this warning is recognized by its text.
     private static final String OMITTED_CLAIM = "the claim ";
 
     ClaimStatus statusOf(ClaimType claim) {
@@ -48,16 +46,14 @@ record ClaimDoubts(
                 .formatted(claimName);
     }
 
-    /// Returns whether the loader warns of code that the claim may run.
+    /// Returns whether the loader warns of the claim, or of a mismatch in a helper or action.
     boolean hasSourceWarning(ClaimType claim) {
-        return loaded.warnings().stream()
-                .anyMatch(it -> isIn(claim.record(), it) || isMismatchInHelper(it));
+        return loaded.warnings().stream().anyMatch(it -> isIn(claim.record(), it))
+                || SourceWarnings.of(loaded).mismatches().stream().anyMatch(this::isOutsideClaims);
     }
 
-    private boolean isMismatchInHelper(Diagnostic warning) {
-        return warning.message().contains(UNRELATED_TYPES)
-                && claims.stream().noneMatch(it -> isIn(it.record(), warning))
-                && loaded.model().actions().stream().noneMatch(it -> isIn(it.record(), warning));
+    private boolean isOutsideClaims(Diagnostic warning) {
+        return claims.stream().noneMatch(it -> isIn(it.record(), warning));
     }
 
     private boolean isIn(Class<?> type, Diagnostic warning) {
@@ -105,7 +101,7 @@ record ClaimDoubts(
     List<String> warnings() {
         var sentences =
                 new LinkedHashSet<String>(
-                        Values.map(loaded.warnings(), it -> DocumentBuilder.describe(it) + "."));
+                        Values.map(SourceWarnings.of(loaded).texts(), it -> it + "."));
         evidence.proofs().values().stream()
                 .map(ClaimEvidence.Proof::report)
                 .distinct()

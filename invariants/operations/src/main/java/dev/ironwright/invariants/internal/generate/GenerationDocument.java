@@ -14,6 +14,7 @@ import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
@@ -106,17 +107,18 @@ final class GenerationDocument {
                 .asMap()
                 .values()
                 .stream()
-                .map(group -> proofSentence(List.copyOf(group)))
+                .map(group -> proofSentence(List.copyOf(group), group.size() == proved.size()))
                 .toList();
     }
 
     /// @param group claims with the same scope and coverage
-    private static Sentence proofSentence(List<Verification.VerifiedClaim> group) {
+    private static Sentence proofSentence(
+            List<Verification.VerifiedClaim> group, boolean isOnlyGroup) {
         var first = group.getFirst();
-        var result =
-                formatCount(group.size(), "claim")
-                        + ", in all executions "
-                        + first.status().scope();
+        var names = Values.map(group, Verification.VerifiedClaim::name);
+        var subject =
+                isOnlyGroup ? formatCount(names.size(), "claim") : TextFormat.joinWithAnd(names);
+        var result = subject + ", in all executions " + first.status().scope();
         var coverage =
                 first.coversServers()
                         ? "covers the servers' settings"
@@ -124,7 +126,8 @@ final class GenerationDocument {
         return new Sentence(
                 first.coversServers() ? Severity.GOOD : Severity.CAUTION,
                 "Proved: ",
-                "%s. This %s%s.".formatted(result.strip(), coverage, first.qualification()));
+                "%s, under the README's assumptions. This %s%s."
+                        .formatted(result.strip(), coverage, first.qualification()));
     }
 
     GenerationResult unverifiedResult(List<String> shortfalls) {
@@ -151,6 +154,8 @@ final class GenerationDocument {
                     1,
                     "Not checked: the verdict does not cover these server settings:");
             settingDifferences.forEach(out::addDetail);
+        } else {
+            addSearchGaps();
         }
         out.addText(
                 "%s in %s"
@@ -185,6 +190,17 @@ final class GenerationDocument {
         boolean isInDoubt = !verification.orElseThrow().doubts().isEmpty();
         conclusion.addAll(isViolated || isInDoubt ? 1 : 2, proofSentences());
         return buildResult(Status.WRITTEN, conclusion.toArray(Sentence[]::new));
+    }
+
+    private void addSearchGaps() {
+        verification.orElseThrow().claims().stream()
+                .filter(it -> it.status().verdict() == ClaimVerdict.HOLDS)
+                .flatMap(it -> it.gap().stream())
+                .filter(gap -> !gap.equals(ClaimComparison.NO_SERVERS_GAP))
+                .distinct()
+                .forEach(gap ->
+                        out.addText(
+                                Severity.CAUTION, 1, "Not checked for the servers: " + gap + "."));
     }
 
     /// @param constantComparisons the places where the model applies `==` or `!=` to a constant

@@ -24,6 +24,7 @@ import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.document.SourceWarnings;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Instance;
@@ -131,7 +132,7 @@ public record ProofDocument(
 
     /// Adds the warnings that `check` would give, because a proof of the wrong model also succeeds.
     private void addWarnings(DocumentBuilder out) {
-        loadedModel.warnings().forEach(out::addSourceWarning);
+        SourceWarnings.of(loadedModel).texts().forEach(out::addWarning);
         proofReport
                 .findings()
                 .shortCheck()
@@ -287,7 +288,7 @@ public record ProofDocument(
 
     public Sentence verdictSentence() {
         return switch (proofReport.outcome()) {
-            case ProofOutcome.Proved _ -> provedSentence();
+            case ProofOutcome.Proved _ -> SourceWarnings.of(loadedModel).qualify(provedSentence());
             case ProofOutcome.Violated(var _, var search) -> describeViolation(search);
             case ProofOutcome.Conditional(var claimNames, var assumedNames) ->
                     Sentence.caution(

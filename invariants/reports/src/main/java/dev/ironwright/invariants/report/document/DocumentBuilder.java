@@ -2,7 +2,6 @@ package dev.ironwright.invariants.report.document;
 
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.protocols.loader.Diagnostic;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -67,16 +66,5 @@ public final class DocumentBuilder {
     /// Returns a part of a report, which has no conclusion of its own.
     public ReportDocument build() {
         return build(List.of());
-    }
-
-    public void addSourceWarning(Diagnostic warning) {
-        addWarning(describe(warning));
-    }
-
-    /// Returns a warning about the source on one line, without the file's folder or a period.
-    public static String describe(Diagnostic warning) {
-        var message = warning.message().replaceAll("\\s*\\R\\s*", " ").replaceFirst("\\.$", "");
-        var file = warning.file().replaceFirst(".*[/\\\\]", "");
-        return file + (warning.line() > 0 ? ":" + warning.line() : "") + ": " + message;
     }
 }

@@ -2,7 +2,6 @@ package dev.ironwright.invariants.report.document;
 
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.protocols.loader.Diagnostic;
 
 import java.util.List;
 import java.util.Optional;
@@ -29,15 +28,6 @@ public record ReportDocument(
                 Stream.concat(body.stream(), additionalBlocks.stream()).toList(),
                 warnings,
                 conclusion);
-    }
-
-    /// Returns a copy whose warnings begin with those about the model's source.
-    public ReportDocument withWarnings(List<Diagnostic> sourceWarnings) {
-        var out = new DocumentBuilder();
-        sourceWarnings.forEach(out::addSourceWarning);
-        var added = out.build(conclusion).warnings();
-        return new ReportDocument(
-                body, Stream.concat(added.stream(), warnings.stream()).toList(), conclusion);
     }
 
     /// Returns a copy with the note, if present, at the end of the body.

@@ -12,6 +12,9 @@ public final class CompilerChecks implements TaskListener {
     /// The diagnostic code of these checks' warnings.
     public static final String WARNING_CODE = "compiler.warn.proc.messager";
 
+    /// The words that identify a warning about unrelated types; javac gives it no code of its own.
+    public static final String UNRELATED_TYPE = " with the unrelated type ";
+
     private final JavacTask task;
 
     private CompilerChecks(JavacTask task) {

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.loader.internal.source;
 
+import com.google.common.collect.Streams;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -84,6 +86,27 @@ record TypeOverlap(Types types) {
     /// Returns the type as an instance of the named class or interface, if it is one.
     Optional<DeclaredType> asSupertype(TypeMirror type, String qualifiedName) {
         return supertypes(type).filter(it -> nameOf(it).equals(qualifiedName)).findFirst();
+    }
+
+    /// Returns the parts of an argument's type at which the parameter's type has a type variable.
+    Stream<TypeMirror> bindingsOf(TypeMirror variable, TypeMirror parameter, TypeMirror argument) {
+        return switch (parameter) {
+            case TypeVariable it when types.isSameType(it, variable) -> Stream.of(argument);
+            case WildcardType it ->
+                    Stream.ofNullable(it.getExtendsBound())
+                            .flatMap(bound -> bindingsOf(variable, bound, argument));
+            case DeclaredType it when it.getKind() == TypeKind.DECLARED -> {
+                var actual =
+                        asSupertype(argument, nameOf(it)).stream()
+                                .flatMap(type -> type.getTypeArguments().stream());
+                yield Streams.zip(
+                                it.getTypeArguments().stream(),
+                                actual,
+                                (a, b) -> bindingsOf(variable, a, b))
+                        .flatMap(found -> found);
+            }
+            default -> Stream.empty();
+        };
     }
 
     private Stream<DeclaredType> supertypes(TypeMirror type) {

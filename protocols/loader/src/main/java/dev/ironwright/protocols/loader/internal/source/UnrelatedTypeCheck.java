@@ -2,6 +2,7 @@ package dev.ironwright.protocols.loader.internal.source;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Streams;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
@@ -13,6 +14,7 @@ import com.sun.source.util.Trees;
 
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.ExecutableType;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 import javax.tools.Diagnostic;
@@ -76,7 +79,8 @@ final class UnrelatedTypeCheck extends TreePathScanner<@Nullable Void, @Nullable
 
     private @Nullable ExecutableElement comparingMethod() {
         return trees.getElement(getCurrentPath()) instanceof ExecutableElement method
-                        && Comparison.BY_METHOD.containsKey(method.getSimpleName().toString())
+                        && (Comparison.BY_METHOD.containsKey(method.getSimpleName().toString())
+                                || isGenericPredicate(method))
                 ? method
                 : null;
     }
@@ -95,6 +99,10 @@ final class UnrelatedTypeCheck extends TreePathScanner<@Nullable Void, @Nullable
     }
 
     private void check(ExecutableElement method, List<TypeMirror> passedTypes) {
+        if (isGenericPredicate(method)) {
+            checkTypeVariable(method, passedTypes.stream().skip(isStatic(method) ? 0 : 1).toList());
+            return;
+        }
         for (var comparison : Comparison.BY_METHOD.get(method.getSimpleName().toString())) {
             var left = comparison.left().typeIn(passedTypes, overlap);
             var right = comparison.right().typeIn(passedTypes, overlap);
@@ -105,6 +113,34 @@ final class UnrelatedTypeCheck extends TreePathScanner<@Nullable Void, @Nullable
                 report(method, left.get(), right.get());
                 return;
             }
+        }
+    }
+
+    /// Returns true for a helper such as `<T> boolean has(Set<? extends T> set, T element)`, for
+    /// which javac infers a common supertype of any two types.
+    private static boolean isGenericPredicate(ExecutableElement method) {
+        var variables = method.getTypeParameters();
+        return method.getReturnType().getKind() == TypeKind.BOOLEAN
+                && method.getParameters().size() == 2
+                && variables.size() == 1
+                && variables.getFirst().getBounds().stream()
+                        .allMatch(it -> it.toString().equals(Object.class.getName()));
+    }
+
+    private void checkTypeVariable(ExecutableElement method, List<TypeMirror> argumentTypes) {
+        var variable = method.getTypeParameters().getFirst().asType();
+        var actualTypes =
+                Streams.zip(
+                                method.getParameters().stream(),
+                                argumentTypes.stream(),
+                                (parameter, type) ->
+                                        overlap.bindingsOf(variable, parameter.asType(), type)
+                                                .findFirst())
+                        .flatMap(Optional::stream)
+                        .toList();
+        if (actualTypes.size() == 2
+                && overlap.areUnrelated(actualTypes.getFirst(), actualTypes.getLast())) {
+            report(method, actualTypes.getFirst(), actualTypes.getLast());
         }
     }
 
@@ -125,11 +161,10 @@ final class UnrelatedTypeCheck extends TreePathScanner<@Nullable Void, @Nullable
 
     private void report(ExecutableElement method, TypeMirror left, TypeMirror right) {
         var message =
-                "%s compares %s with the unrelated type %s, so it never finds a match. %s"
+                "%s compares %s, so it never finds a match. %s"
                         .formatted(
                                 method.getSimpleName(),
-                                describe(left),
-                                describe(right),
+                                describe(left) + CompilerChecks.UNRELATED_TYPE + describe(right),
                                 remedyFor(List.of(left, right)));
         var path = getCurrentPath();
         trees.printMessage(
@@ -140,6 +175,9 @@ final class UnrelatedTypeCheck extends TreePathScanner<@Nullable Void, @Nullable
         boolean hasId = count(operands, HostId.class) == 1;
         if (count(operands, At.class) == 1) {
             return hasId ? "Add .id() to the host" : "Use the host's id() or state()";
+        }
+        if (count(operands, Packet.class) == 1) {
+            return "Use the packet's source() or message()";
         }
         if (count(operands, Optional.class) == 1) {
             return "Wrap the other value in Optional.of";
