@@ -485,8 +485,9 @@
       <id>lint</id>
       <properties>
         <lint.phase>validate</lint.phase>
-        <!-- Further options for Error Prone. -->
+        <!-- Further options for Error Prone, from the command line and from a module. -->
         <lint.options />
+        <lint.module />
         <!-- A dead reference would otherwise fail only the release build. -->
         <lint.javadoc>-Xdoclint:reference/protected</lint.javadoc>
         <errorprone>
@@ -494,7 +495,7 @@
           -Xep:CheckReturnValue:ERROR -Xep:FutureReturnValueIgnored:ERROR
           -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:DefaultCharset:ERROR
           -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:ERROR
-          -Xep:OperatorPrecedence:OFF ${lint.options}
+          -Xep:OperatorPrecedence:OFF ${lint.options} ${lint.module}
         </errorprone>
         <errorprone.main>
           ${errorprone} -Xep:NullAway:ERROR

@@ -18,6 +18,8 @@
   <properties>
     <!-- The other files that the tests read; see config/test-inputs. -->
     <tests.inputs>docs/language* course samples</tests.inputs>
+    <!-- People copy these files, so their deprecated forwarders have no annotations for tools. -->
+    <lint.module>-Xep:InlineMeSuggester:OFF</lint.module>
   </properties>
 
   <dependencies>

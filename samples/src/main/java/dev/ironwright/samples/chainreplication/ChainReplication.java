@@ -34,13 +34,11 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Integer> places() {
             return serverIndexes();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Integer> requests() {
             return writeIds();
         }

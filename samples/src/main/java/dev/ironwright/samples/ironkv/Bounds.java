@@ -202,19 +202,16 @@ public record Bounds(
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public int lastRequest() {
         return maxRequestSeqno();
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public List<Optional<Integer>> settings() {
         return writableValues();
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Bounds(
             int hosts,
             int clients,
@@ -269,7 +266,6 @@ public record Bounds(
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Bounds(
             int hosts,
             int clients,
@@ -322,7 +318,6 @@ public record Bounds(
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Bounds(
             int hosts,
             int clients,

@@ -76,19 +76,16 @@ public record DelegationMap(List<Low> lows) {
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public boolean delegatesAll(KeyRange range, HostId host) {
         return isRangeOwnedBy(range, host);
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public DelegationMap delegating(KeyRange range, HostId host) {
         return withOwner(range, host);
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public static DelegationMap allTo(HostId host) {
         return allOwnedBy(host);
     }

@@ -33,7 +33,6 @@ public final class HashtableSpec implements Specification<HashtableSpec.Bounds> 
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Optional<Integer>> settings() {
             return writableValues();
         }

@@ -92,7 +92,6 @@ public record SingleDelivery(Map<HostId, Integer> receiveState, Map<HostId, AckS
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public AckState to(HostId destination) {
         return ackState(destination);
     }

@@ -33,7 +33,6 @@ public interface ClientActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public ReceiveReply(Bounds bounds) {
             this();
         }

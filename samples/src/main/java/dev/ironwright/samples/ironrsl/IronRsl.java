@@ -224,61 +224,51 @@ public final class IronRsl
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Scheduling scheduler() {
             return parameters.scheduler();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Application application() {
             return parameters.application();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public boolean cacheForgets() {
             return parameters.cacheForgets();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public int maxBatchSize() {
             return parameters.maxBatchSize();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public int maxLogLength() {
             return parameters.maxLogLength();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public int maxBatchDelay() {
             return Math.toIntExact(parameters.maxBatchDelay());
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public int baselineViewTimeoutPeriod() {
             return Math.toIntExact(parameters.baselineViewTimeoutPeriod());
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public int heartbeatPeriod() {
             return Math.toIntExact(parameters.heartbeatPeriod());
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public int maxIntegerVal() {
             return Math.toIntExact(parameters.maxIntegerVal());
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Bounds(
                 int replicas,
                 int clients,

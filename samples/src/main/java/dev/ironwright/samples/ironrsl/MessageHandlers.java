@@ -27,7 +27,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public ReplyFromCache(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -61,7 +60,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public ProcessRequest(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -89,7 +87,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Process1a(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -122,7 +119,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Process1b(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -146,7 +142,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public ProcessStartingPhase2(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -176,7 +171,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Process2a(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -204,7 +198,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Process2b(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -237,7 +230,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public ProcessAppStateRequest(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -262,7 +254,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public ProcessAppStateSupply(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -308,7 +299,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public ProcessHeartbeat(int clock, IronRsl.Bounds bounds) {
             this(clock, bounds.parameters());
         }
@@ -325,7 +315,6 @@ public interface MessageHandlers {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public ProcessNoPacket(int packets, IronRsl.Bounds bounds) {
             this(packets, bounds.parameters());
         }

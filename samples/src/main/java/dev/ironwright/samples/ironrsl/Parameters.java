@@ -136,7 +136,6 @@ public record Parameters(
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Parameters(
             Scheduling scheduler,
             Application application,
@@ -183,7 +182,6 @@ public record Parameters(
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Parameters(
             Scheduling scheduler,
             Application application,
@@ -229,7 +227,6 @@ public record Parameters(
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Parameters(
             Scheduling scheduler,
             Application application,
@@ -271,7 +268,6 @@ public record Parameters(
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Parameters(
             Scheduling scheduler,
             Application application,

@@ -38,7 +38,6 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Bounds(Application application, int clients, int requests, int maxBatchSize) {
             this(application, clients, requests, maxBatchSize, 0);
         }
@@ -46,7 +45,6 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
 
     /// The machine's state, all requests that it has executed, and all replies.
     public record State(Application.State app, Set<Request> requests, Set<Reply> replies) {
-
         State executeBatch(RequestBatch batch) {
             var next = app;
             var executedRequests = requests;

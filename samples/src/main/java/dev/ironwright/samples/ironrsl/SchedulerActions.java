@@ -42,7 +42,6 @@ public interface SchedulerActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public MaybeEnterNewViewAndSend1a(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -69,7 +68,6 @@ public interface SchedulerActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public MaybeEnterPhase2(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -129,7 +127,6 @@ public interface SchedulerActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public MaybeNominateValueAndSend2a(int clock, IronRsl.Bounds bounds) {
             this(clock, bounds.parameters());
         }
@@ -157,7 +154,6 @@ public interface SchedulerActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public TruncateLogBasedOnCheckpoints(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -185,7 +181,6 @@ public interface SchedulerActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public MaybeMakeDecision(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -230,7 +225,6 @@ public interface SchedulerActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public MaybeExecute(IronRsl.Bounds bounds) {
             this(bounds.parameters());
         }
@@ -267,7 +261,6 @@ public interface SchedulerActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public CheckForViewTimeout(int clock, IronRsl.Bounds bounds) {
             this(clock, bounds.parameters());
         }
@@ -297,7 +290,6 @@ public interface SchedulerActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public CheckForQuorumOfViewSuspicions(int clock, IronRsl.Bounds bounds) {
             this(clock, bounds.parameters());
         }
@@ -321,7 +313,6 @@ public interface SchedulerActions {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public MaybeSendHeartbeat(int clock, IronRsl.Bounds bounds) {
             this(clock, bounds.parameters());
         }

@@ -44,7 +44,6 @@ public final class Lock implements Protocol<Lock.Bounds> {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Long> epochsOrNone() {
             return epochsFromZero();
         }

@@ -30,7 +30,6 @@ public final class LockServer implements Protocol<LockServer.Bounds> {
             @Default("3") @Range(min = 1, max = 20) int clients, @Default("false") boolean fair) {
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Bounds(int clients) {
             this(clients, false);
         }

@@ -25,7 +25,6 @@ public final class Missionaries implements Protocol<Missionaries.Bounds> {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Integer> seats() {
             return passengerCounts();
         }

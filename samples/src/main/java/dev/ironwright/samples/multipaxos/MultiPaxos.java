@@ -49,13 +49,11 @@ public final class MultiPaxos
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public boolean gapsAreFilled() {
             return canLeaveLogGaps();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public boolean leadersAlternate() {
             return canChangeLeader();
         }

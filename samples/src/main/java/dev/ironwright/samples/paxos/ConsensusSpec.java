@@ -32,7 +32,6 @@ public final class ConsensusSpec implements Specification<ConsensusSpec.Bounds> 
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Integer> numbers() {
             return learnerIndexes();
         }

@@ -39,13 +39,11 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Integer> promises() {
             return promisedBallotRange();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Stream<Integer> numbers() {
             return ballots().stream();
         }
@@ -184,7 +182,6 @@ public final class PaxosProof implements Protocol<PaxosProof.Bounds>, ProofInvar
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public SomethingIsChosen(Packet<Accepted> one, Packet<Accepted> other) {
             this(one, other, new Bounds(3, 2));
         }

@@ -37,7 +37,6 @@ public final class PaxosVotes implements Protocol<PaxosVotes.Bounds> {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Value> proposals() {
             return proposableValues();
         }

@@ -74,37 +74,31 @@ public final class Raft
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public boolean commits() {
             return canCommit();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public boolean commitsOldEntries() {
             return canCommitOldEntries();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public boolean contests() {
             return canContestElection();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public boolean overwrites() {
             return canOverwriteEntries();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public boolean votesAgain() {
             return canVoteInTwoTerms();
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public Bounds(int servers, int terms, int entries, List<Integer> candidates) {
             this(servers, terms, entries, false, candidates);
         }

@@ -81,7 +81,6 @@ public interface Elections {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public CountPreVote() {
             this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0));
         }
@@ -117,7 +116,6 @@ public interface Elections {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public CountVote() {
             this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0));
         }

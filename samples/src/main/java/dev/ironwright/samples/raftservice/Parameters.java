@@ -41,7 +41,6 @@ public record Parameters(
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Parameters(
             int members,
             long electionTimeout,
@@ -66,7 +65,6 @@ public record Parameters(
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
     public Parameters(
             int members,
             long electionTimeout,

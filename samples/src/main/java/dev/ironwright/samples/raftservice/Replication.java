@@ -108,7 +108,6 @@ public interface Replication {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public CountCopies() {
             this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0));
         }

@@ -22,7 +22,6 @@ public final class ReadersWriters implements Protocol<ReadersWriters.Bounds> {
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Integer> everybody() {
             return allActors();
         }

@@ -29,7 +29,6 @@ public final class TokenTermination implements Protocol<TokenTermination.Bounds>
         }
 
         @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
         public List<Integer> ring() {
             return nodeIndexes();
         }
