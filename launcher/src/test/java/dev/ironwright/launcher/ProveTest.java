@@ -121,7 +121,7 @@ class ProveTest {
                 TURNSTILE.replace(
                         "record NeverNegative(",
                         "record Alarm() implements Message {} record NeverNegative(Packet<Alarm>"
-                            + " alarm, ");
+                                + " alarm, ");
         var json = prove(source, "--property NeverNegative --format json").json();
         assertEquals("[\"WithinCapacity\"]", json.get("falseInSamples").toString());
         assertEquals("[\"NeverNegative\"]", json.get("vacuousInCheck").toString());

@@ -116,7 +116,7 @@ final class CounterexampleSearch {
                         + ": "
                         + error.problem(),
                 "Opaque code must not fail, even without constraints, fault budgets and the order"
-                    + " of packets. Guard the call, or return a result for these arguments.");
+                        + " of packets. Guard the call, or return a result for these arguments.");
     }
 
     /// Adds an induction check to the solver's counterexamples, because it may suggest a lemma.

@@ -139,9 +139,9 @@ public class ExternalCodeTest {
                                 TestModels.TOKEN_RING,
                                 "if (!self.holds)",
                                 "useCopy(List.of(1)); if (!self.holds || LIB.bits(at.index()) >"
-                                    + " 5)"),
+                                        + " 5)"),
                         "@Opaque static void useCopy(List<Integer> list) { LIB.clear(new"
-                            + " ArrayList<>(list)); }");
+                                + " ArrayList<>(list)); }");
         var report = proveWithLibrary(source);
         assertProved(report);
         assertTrue(

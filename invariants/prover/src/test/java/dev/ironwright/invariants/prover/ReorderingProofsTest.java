@@ -125,7 +125,7 @@ class ReorderingProofsTest {
                 withMembers(
                         modelOf("Set<Integer>", "Set.of(1, 2)", "Values.plus(jobs, 1)"),
                         "static int lengthOf(int[] array) { return array.clone().length +"
-                            + " int.class.hashCode() + int[].class.hashCode(); }");
+                                + " int.class.hashCode() + int[].class.hashCode(); }");
         assertProved(prove(source, REQUEST));
     }
 }

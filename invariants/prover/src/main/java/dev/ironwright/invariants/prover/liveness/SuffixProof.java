@@ -40,7 +40,7 @@ final class SuffixProof {
 
     private static final String MAY_REORDER =
             " A fair step may also do nothing but reorder a collection; skip such a step, or use"
-                + " Set.copyOf and Map.copyOf throughout the model.";
+                    + " Set.copyOf and Map.copyOf throughout the model.";
 
     private final Queries queries;
     private final SymbolicFairness fairness;

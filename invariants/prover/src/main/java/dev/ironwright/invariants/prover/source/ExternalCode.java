@@ -27,7 +27,7 @@ import javax.lang.model.type.WildcardType;
 final class ExternalCode {
     static final String REMEDY =
             "Add the library's source to the model, or call it from an @Opaque method that passes"
-                + " only numbers, strings and new collections of them.";
+                    + " only numbers, strings and new collections of them.";
 
     private static final List<String> KNOWN_PREFIXES =
             List.of(
