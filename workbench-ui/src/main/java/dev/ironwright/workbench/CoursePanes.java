@@ -3,12 +3,16 @@ package dev.ironwright.workbench;
 import com.google.common.base.Suppliers;
 
 import dev.ironwright.invariants.itf.PortableTrace;
+import dev.ironwright.workbench.actions.LabOpener;
+import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.course.LabView;
 import dev.ironwright.workbench.course.LessonList;
 import dev.ironwright.workbench.services.CourseService.Lab;
 import dev.ironwright.workbench.services.FileChoosers;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
+import dev.ironwright.workbench.state.Page;
 
 import javafx.scene.control.SplitPane;
 
@@ -34,7 +38,7 @@ record CoursePanes(WorkbenchViewModel workbench, WorkbenchCommands commands, Fil
                 course.lessonsProperty(),
                 presentedName ->
                         workbench
-                                .saveActions()
+                                .switcher()
                                 .confirmDiscardingEdits(
                                         () -> course.openLessonPart(presentedName, this::present)),
                 lesson -> course.openWorkingCopy(lesson, choosers));
@@ -82,7 +86,7 @@ record CoursePanes(WorkbenchViewModel workbench, WorkbenchCommands commands, Fil
     }
 
     private void openFile(Lab lab, Path file) {
-        if (CourseActions.isJavaFile(file)) {
+        if (LabOpener.isJavaFile(file)) {
             workbench.course().editFile(lab, file);
         } else {
             workbench.open(file.toString());
@@ -102,7 +106,7 @@ record CoursePanes(WorkbenchViewModel workbench, WorkbenchCommands commands, Fil
         }
         for (var file : lab.submittedFiles()) {
             fileCommands.add(
-                    CourseActions.isJavaFile(file)
+                    LabOpener.isJavaFile(file)
                             ? new Command(
                                     "Edit " + file.getFileName(),
                                     Feather.EDIT_3,
@@ -128,7 +132,7 @@ record CoursePanes(WorkbenchViewModel workbench, WorkbenchCommands commands, Fil
         scenario.save(file, () -> scenario.saveAs(choosers));
         workbench.course().lab().markGradeOutdated();
         // That page reports whether the file was saved.
-        workbench.pageProperty().set(WorkbenchViewModel.Page.EXPLORE);
+        workbench.pageProperty().set(Page.EXPLORE);
     }
 
     @Override

@@ -5,16 +5,15 @@ import atlantafx.base.theme.Styles;
 import dev.ironwright.invariants.report.diagram.ExportableContent;
 import dev.ironwright.workbench.bounds.BoundsView;
 import dev.ironwright.workbench.claims.ClaimsPage;
-import dev.ironwright.workbench.claims.InductionView;
-import dev.ironwright.workbench.claims.InferenceView;
-import dev.ironwright.workbench.claims.ProofView;
 import dev.ironwright.workbench.cluster.ClusterView;
+import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.explore.ExploreContext;
 import dev.ironwright.workbench.explore.ExploreView;
 import dev.ironwright.workbench.picture.DiagramViews;
 import dev.ironwright.workbench.run.SearchView;
 import dev.ironwright.workbench.services.FileChoosers;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.trace.TraceView;
@@ -83,42 +82,7 @@ record PageFactory(
     }
 
     ClaimsPage createClaimsPage() {
-        var inductionView =
-                new InductionView(
-                        viewModel.claims().induction(),
-                        viewModel.claimActions()::checkInduction,
-                        viewModel::openTrace);
-        var claimActions = viewModel.claimActions();
-        var inferenceView =
-                new InferenceView(
-                        viewModel.claims().inference(),
-                        claimActions::inferLemmas,
-                        () -> claimActions.insertLemmas(viewModel.notices()),
-                        claimActions.isSourceEditable(),
-                        viewModel::openTrace);
-        var proofView =
-                new ProofView(
-                        viewModel.claims().proof(),
-                        claimActions::proveClaims,
-                        () -> claimActions.insertProofLemmas(viewModel.notices()),
-                        claimActions.isSourceEditable(),
-                        viewModel::openTrace,
-                        span -> {
-                            viewModel.pageProperty().set(WorkbenchViewModel.Page.MODEL);
-                            sourceView.jumpTo(span.file().name(), span.firstLine(), 1);
-                        });
-        var checkSelectedButton = commands.runCommands().checkSelectedClaim().createButton();
-        checkSelectedButton.setId("check-claim");
-        var checkAllButton = commands.runCommands().checkAllClaims().createButton();
-        checkAllButton.setId("check-claims");
-        return new ClaimsPage(
-                viewModel.claims(),
-                viewModel::openTrace,
-                inductionView,
-                inferenceView,
-                proofView,
-                checkSelectedButton,
-                checkAllButton);
+        return new ClaimsPageFactory(viewModel, commands, sourceView, choosers).create();
     }
 
     ClusterView createClusterPage() {

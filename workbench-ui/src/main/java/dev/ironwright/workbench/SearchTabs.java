@@ -1,11 +1,14 @@
 package dev.ironwright.workbench;
 
 import dev.ironwright.invariants.report.diagram.ExportableContent;
+import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.machine.StateMachineView;
 import dev.ironwright.workbench.sampling.AnalysisTabs;
 import dev.ironwright.workbench.sampling.CodeExportView;
 import dev.ironwright.workbench.services.FileChoosers;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.SourceView;
+import dev.ironwright.workbench.state.Page;
 
 import javafx.scene.control.Tab;
 
@@ -38,7 +41,7 @@ final class SearchTabs {
                     analyses,
                     commands.modelCommands().runMutationTesting(),
                     location -> {
-                        workbench.pageProperty().set(WorkbenchViewModel.Page.MODEL);
+                        workbench.pageProperty().set(Page.MODEL);
                         sourceView.jumpTo(location.file(), location.line(), 1);
                     }),
             AnalysisTabs.createGenerationTab(

@@ -2,7 +2,12 @@ package dev.ironwright.workbench;
 
 import com.google.common.base.Suppliers;
 
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
+import dev.ironwright.workbench.commands.EditCommands;
+import dev.ironwright.workbench.commands.MainMenu;
+import dev.ironwright.workbench.commands.ModelCommands;
+import dev.ironwright.workbench.commands.Toolbar;
+import dev.ironwright.workbench.commands.ViewCommands;
+import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.controls.FocusRing;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ScaledPane;
@@ -10,9 +15,12 @@ import dev.ironwright.workbench.controls.TextSelection;
 import dev.ironwright.workbench.library.LibraryView;
 import dev.ironwright.workbench.library.StartPage;
 import dev.ironwright.workbench.notices.NoticesView;
+import dev.ironwright.workbench.platform.DroppedFiles;
 import dev.ironwright.workbench.questions.ConfirmationDialogView;
 import dev.ironwright.workbench.services.FileChoosers;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.SourceView;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.theme.PopupScaling;
 import dev.ironwright.workbench.trace.TraceView;
@@ -361,7 +369,7 @@ public final class Workbench implements ViewCommands.WindowActions {
                         manualButton),
                 modelNameOrPath ->
                         viewModel
-                                .saveActions()
+                                .switcher()
                                 .confirmDiscardingEdits(() -> exploreExample(modelNameOrPath)),
                 viewModel::open,
                 lessonList);
@@ -377,7 +385,7 @@ public final class Workbench implements ViewCommands.WindowActions {
         if (modelNameOrPath.contains("/")) {
             viewModel.course().openLessonPart(modelNameOrPath, () -> {});
         } else {
-            viewModel.openWithoutPrompt(modelNameOrPath);
+            viewModel.switcher().openWithoutPrompt(modelNameOrPath);
             viewModel.pageProperty().set(Page.EXPLORE);
         }
         if (mainSplitPane.getItems().contains(libraryView)) {

@@ -5,11 +5,16 @@ import com.google.common.primitives.Doubles;
 
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.notices.NoticesViewModel;
+import dev.ironwright.workbench.platform.DesktopOpener;
+import dev.ironwright.workbench.platform.PlatformChoosers;
+import dev.ironwright.workbench.platform.WindowBounds;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.FileSettings;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.source.CompilationState;
+import dev.ironwright.workbench.session.LastSession;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
+import dev.ironwright.workbench.state.ModelPaths;
 import dev.ironwright.workbench.theme.AppIcon;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.theme.Fonts;
@@ -17,8 +22,6 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.application.Application;
 import javafx.application.Platform;
-import javafx.beans.value.ChangeListener;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
@@ -146,13 +149,13 @@ public final class WorkbenchApplication extends Application {
         var arguments = getParameters().getUnnamed();
         if (getParameters().getNamed().containsKey(BUG_HUNT_OPTION)) {
             viewModel.explore().bugHuntModeProperty().set(true);
-            runWhenModelReady(
+            LastSession.runWhenModelReady(
                     viewModel.source().compilationStateProperty(),
                     () -> viewModel.setBugHunt(true));
         }
         if (arguments.size() > 1) {
             var logFolder = Path.of(arguments.get(1)).toAbsolutePath();
-            runWhenModelReady(
+            LastSession.runWhenModelReady(
                     viewModel.source().compilationStateProperty(),
                     () -> viewModel.runActions().followLogs(logFolder));
         }
@@ -161,25 +164,8 @@ public final class WorkbenchApplication extends Application {
         if (arguments.isEmpty()) {
             lastSession.reopen(viewModel);
         } else {
-            viewModel.open(LastSession.toAbsolutePath(arguments.getFirst()));
+            viewModel.open(ModelPaths.toAbsolutePath(arguments.getFirst()));
         }
-    }
-
-    /// Runs the callback once, the next time that a model compiles successfully.
-    static void runWhenModelReady(ObservableValue<CompilationState> modelState, Runnable callback) {
-        modelState.addListener(
-                new ChangeListener<>() {
-                    @Override
-                    public void changed(
-                            ObservableValue<? extends CompilationState> observable,
-                            CompilationState oldState,
-                            CompilationState newState) {
-                        if (newState.compiledModel().isPresent()) {
-                            modelState.removeListener(this);
-                            Platform.runLater(callback);
-                        }
-                    }
-                });
     }
 
     @Override

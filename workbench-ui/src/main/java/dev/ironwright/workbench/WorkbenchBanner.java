@@ -2,14 +2,16 @@ package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.run.BannerView;
 import dev.ironwright.workbench.run.BannerViewModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.ViolatedClaim;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.SourceView;
+import dev.ironwright.workbench.state.ModelPaths;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.util.Optional;
@@ -87,7 +89,7 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
     }
 
     private boolean isInEditor(ViolatedClaim claim) {
-        return LastSession.isSameModel(
+        return ModelPaths.isSameModel(
                 claim.configuredModel().modelNameOrPath(),
                 workbench.source().modelNameOrPathProperty().get());
     }

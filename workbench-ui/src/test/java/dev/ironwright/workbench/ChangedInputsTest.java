@@ -14,6 +14,7 @@ import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Settings;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

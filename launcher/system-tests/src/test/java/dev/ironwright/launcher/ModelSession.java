@@ -10,12 +10,12 @@ import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.testing.Seeds;
-import dev.ironwright.workbench.WorkbenchViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.ironwright.workbench.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.run.RunState;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.Node;

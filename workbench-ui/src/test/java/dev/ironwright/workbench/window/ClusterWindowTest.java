@@ -3,10 +3,10 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.cluster.ClusterViewModel.Phase;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel.LoadStatus;
 import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.model.StepRow;
 

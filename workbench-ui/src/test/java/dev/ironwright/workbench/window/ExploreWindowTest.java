@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
 
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.explore.ShortestPathViewModel;
 import dev.ironwright.workbench.explore.hosts.ActionListRow;
 import dev.ironwright.workbench.explore.hosts.ActionListViewModel.LoadStatus;
@@ -14,6 +13,7 @@ import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.InteractiveExplorer.SearchTarget;
 import dev.ironwright.workbench.source.CompilationState;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.Node;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.cluster.ClusterViewModel;
 import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;

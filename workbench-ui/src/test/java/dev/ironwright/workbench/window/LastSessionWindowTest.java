@@ -3,9 +3,9 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.protocols.Network;
-import dev.ironwright.workbench.LastSession;
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.services.Settings;
+import dev.ironwright.workbench.session.LastSession;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;

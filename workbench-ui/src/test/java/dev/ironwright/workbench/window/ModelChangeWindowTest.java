@@ -2,7 +2,7 @@ package dev.ironwright.workbench.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 

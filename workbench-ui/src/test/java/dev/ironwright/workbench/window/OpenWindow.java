@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.testing.Seeds;
 import dev.ironwright.workbench.Workbench;
-import dev.ironwright.workbench.WorkbenchViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.theme.Fonts;

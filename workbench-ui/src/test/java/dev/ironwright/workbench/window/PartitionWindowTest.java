@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.explore.tree.ExplorationTree;
 import dev.ironwright.workbench.run.RunState;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 

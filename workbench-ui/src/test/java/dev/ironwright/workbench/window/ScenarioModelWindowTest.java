@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.CompilationState;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;

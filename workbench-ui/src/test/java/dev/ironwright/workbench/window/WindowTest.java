@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.library.LibraryItem;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.CompilationState;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
 import dev.ironwright.workbench.trace.detail.StepCodeLocation;

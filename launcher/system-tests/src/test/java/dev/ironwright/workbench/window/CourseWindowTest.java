@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.launcher.cli.course.WindowCourse;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelJar;
-import dev.ironwright.workbench.WorkbenchViewModel.Page;
 import dev.ironwright.workbench.course.GradingState;
 import dev.ironwright.workbench.course.GradingState.Phase;
 import dev.ironwright.workbench.services.CourseService.Lesson;
 import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.source.OpenFile;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.Button;

@@ -1,0 +1,245 @@
+package dev.ironwright.workbench.actions;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
+import dev.ironwright.workbench.platform.DefaultFolders;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.RunState;
+import dev.ironwright.workbench.sampling.BackgroundAnalyses;
+import dev.ironwright.workbench.state.Page;
+import dev.ironwright.workbench.state.RunReadiness;
+import dev.ironwright.workbench.state.WindowState;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Starts searches, simulations and other operations on the open model, saving edits first.
+public final class RunActions {
+
+    private static final String SEARCH_DISABLED_MESSAGE =
+            "Searches are disabled. Answer the scenario's question or end the manual"
+                    + " bug hunt first.";
+
+    private final WindowState workbench;
+    private final BackgroundAnalyses analyses;
+    private final ManualExploration manualExploration;
+
+    public RunActions(WindowState workbench, ManualExploration manualExploration) {
+        this.workbench = workbench;
+        analyses = workbench.analyses();
+        this.manualExploration = manualExploration;
+    }
+
+    public void startSearch() {
+        if (workbench.runDisabledReason().get().isEmpty()) {
+            withSavedModel(subject -> {
+                if (workbench.searchRun().isRunning().get()) {
+                    return; // Run was requested twice.
+                }
+                var checkpointedSearch = workbench.form().withCheckpoint(subject);
+                workbench.trace().clear();
+                workbench.pageProperty().set(Page.SEARCH);
+                workbench.searchRun().startSearch(checkpointedSearch);
+            });
+        }
+    }
+
+    public void estimateSize() {
+        runIfReady(subject ->
+                analyses.startSizeEstimation(
+                        subject,
+                        commandLineFlags ->
+                                workbench
+                                        .form()
+                                        .estimateCommand(
+                                                subject.modelNameOrPath(), commandLineFlags)));
+    }
+
+    public void simulate() {
+        runIfReady(subject ->
+                analyses.startSimulation(
+                        subject,
+                        commandLineFlags ->
+                                workbench
+                                        .form()
+                                        .simulationCommand(
+                                                subject.modelNameOrPath(), commandLineFlags)));
+    }
+
+    public void runMutationTesting() {
+        runIfReady(subject ->
+                analyses.startMutationTesting(
+                        subject,
+                        workbench
+                                .form()
+                                .modelCommand("mutate", subject.modelNameOrPath(), Map.of())));
+    }
+
+    /// Generates the implementation into a subfolder of `parentFolder`.
+    public void generateCode(Path parentFolder) {
+        runIfReady(subject ->
+                startExport(
+                        subject,
+                        DefaultFolders.generatedCodeFolder(parentFolder, subject.name()),
+                        false));
+    }
+
+    /// Generates the implementation again, keeping manual edits that agree with the model.
+    public void generateKeepingEdits(Path outputFolder) {
+        runIfReady(subject -> startExport(subject, outputFolder, true));
+    }
+
+    private void startExport(ConfiguredModel subject, Path outputFolder, boolean keepsEdits) {
+        var flags = new LinkedHashMap<>(Map.of("--out", outputFolder.toString()));
+        if (keepsEdits) {
+            flags.put("--keep", "");
+        }
+        // The statistics and trace of an outdated search would seem to belong to the export.
+        var searchRun = workbench.searchRun();
+        boolean hasCurrentResult =
+                searchRun.stateProperty().get() instanceof RunState.Finished
+                        && !searchRun.resultOutdatedProperty().get();
+        if (!hasCurrentResult && !searchRun.isRunning().get()) {
+            searchRun.clearResult();
+            workbench.trace().clear();
+        }
+        workbench.claims().showClaims(subject.loadedModel());
+        var commandLine =
+                workbench.form().modelCommand("generate", subject.modelNameOrPath(), flags);
+        analyses.codeExport()
+                .start(
+                        subject,
+                        workbench.claims().evidenceProperty().get(),
+                        new CodeGeneration.OutputOptions(
+                                outputFolder, keepsEdits, false, commandLine));
+    }
+
+    /// Reduces the trace that is shown to atomic steps.
+    public void reduceTrace() {
+        workbench
+                .trace()
+                .displayedTraceProperty()
+                .get()
+                .ifPresent(displayedTrace -> {
+                    workbench.pageProperty().set(Page.TRACE);
+                    analyses.startTraceReduction(
+                            displayedTrace.configuredModel(), displayedTrace.trace());
+                });
+    }
+
+    /// Explores from the selected step of the cluster or trace, depending on the page.
+    public void exploreFromHere() {
+        if (workbench.pageProperty().get() == Page.CLUSTER) {
+            workbench
+                    .cluster()
+                    .stepsViewModel()
+                    .exploreSelectedStep((it, execution) ->
+                            manualExploration.beginExploration(it, execution, false));
+            return;
+        }
+        var trace = workbench.trace();
+        trace.displayedTraceProperty()
+                .get()
+                .ifPresent(it ->
+                        manualExploration.beginExploration(
+                                it.configuredModel(), trace.prefixToSelection(it), true));
+    }
+
+    /// Searches from the state selected on the Trace or Explore page.
+    public void searchFromHere() {
+        if (workbench.pageProperty().get() == Page.EXPLORE
+                && workbench.explore().isSearchDisabled()) {
+            workbench.notices().showInformation(SEARCH_DISABLED_MESSAGE);
+        } else if (workbench.searchRun().isRunning().get()) {
+            workbench.notices().showInformation("A search is already running. Stop it first.");
+        } else if (workbench.pageProperty().get() == Page.EXPLORE) {
+            startContinuedSearch(plan -> workbench.explore().searchFromHere(plan));
+            if (workbench
+                    .explore()
+                    .explorationTree()
+                    .filter(it -> it.currentNode().isOutOfBounds())
+                    .isPresent()) {
+                workbench
+                        .notices()
+                        .showInformation(
+                                "This search starts outside the checked bounds. It uses the bounds"
+                                    + " of manual exploration, and stops after at most one million"
+                                    + " states.");
+            }
+        } else {
+            workbench
+                    .trace()
+                    .displayedTraceProperty()
+                    .get()
+                    .ifPresent(this::searchFromSelectedState);
+        }
+    }
+
+    private void searchFromSelectedState(DisplayedTrace displayedTrace) {
+        if (displayedTrace.outcome() == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE) {
+            workbench
+                    .notices()
+                    .showInformation(
+                            "This trace starts in a state that may be unreachable."
+                                    + " Search from a trace that starts in an initial state.");
+            return;
+        }
+        startContinuedSearch(plan ->
+                Optional.of(
+                        displayedTrace
+                                .configuredModel()
+                                .continuingFrom(
+                                        workbench.trace().prefixToSelection(displayedTrace),
+                                        plan)));
+    }
+
+    private void startContinuedSearch(Function<Plan, Optional<ConfiguredModel>> subjectForPlan) {
+        try {
+            subjectForPlan
+                    .apply(workbench.form().options().plan())
+                    .ifPresent(continuedSubject -> {
+                        workbench.trace().clear();
+                        workbench.pageProperty().set(Page.SEARCH);
+                        workbench.searchRun().startSearch(continuedSubject);
+                    });
+        } catch (IllegalArgumentException e) {
+            workbench.notices().showInformation(String.valueOf(e.getMessage()));
+        }
+    }
+
+    public void startCluster() {
+        runIfReady(Page.CLUSTER, workbench.cluster()::start);
+    }
+
+    /// Checks the step logs of externally started servers.
+    public void followLogs(Path logFolder) {
+        runIfReady(Page.CLUSTER, subject -> workbench.cluster().followStepLogs(subject, logFolder));
+    }
+
+    private void runIfReady(Consumer<ConfiguredModel> callback) {
+        runIfReady(Page.SEARCH, callback);
+    }
+
+    private void runIfReady(Page page, Consumer<ConfiguredModel> callback) {
+        if (page == Page.SEARCH && workbench.explore().bugHuntModeProperty().get()) {
+            workbench.notices().showInformation(RunReadiness.BUG_HUNT_MESSAGE);
+            return;
+        }
+        if (!workbench.notReadyReason().isEmpty()) {
+            workbench.notices().showInformation(workbench.notReadyReason());
+            return;
+        }
+        workbench.pageProperty().set(page);
+        analyses.codeExport().dismissBanner();
+        withSavedModel(callback);
+    }
+
+    private void withSavedModel(Consumer<ConfiguredModel> callback) {
+        workbench.source().withCurrentModel(model -> workbench.instantiateModel(model, callback));
+    }
+}

@@ -1,0 +1,305 @@
+package dev.ironwright.workbench.actions;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.intervention.ManualExecution;
+import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.itf.ItfReplay;
+import dev.ironwright.invariants.itf.ItfWriter;
+import dev.ironwright.invariants.itf.TraceInterventions;
+import dev.ironwright.invariants.itf.TraceNote;
+import dev.ironwright.invariants.itf.TraceOrigin;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.diagram.ExportResult;
+import dev.ironwright.invariants.report.diagram.ExportableTrace;
+import dev.ironwright.invariants.report.diagram.FileFormats;
+import dev.ironwright.protocols.loader.ModelPlace;
+import dev.ironwright.protocols.loader.internal.source.InputFileKind;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.workbench.explore.ExploreViewModel;
+import dev.ironwright.workbench.explore.tree.ExplorationNode;
+import dev.ironwright.workbench.explore.tree.ExplorationTree;
+import dev.ironwright.workbench.files.ExportWriter;
+import dev.ironwright.workbench.files.TraceFileNames;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
+import dev.ironwright.workbench.services.FileChoosers;
+import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.state.Page;
+import dev.ironwright.workbench.state.WindowState;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.DisplayedTrace.InjectedFaults;
+import dev.ironwright.workbench.trace.model.DisplayedTrace.TraceOutcome;
+import dev.ironwright.workbench.trace.model.TraceSelection;
+import dev.ironwright.workbench.trace.sequence.CondensedSequence;
+
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Exports the displayed trace, and opens saved traces by replaying them against their model.
+public final class TraceFiles {
+
+    private final WindowState workbench;
+    private final ModelSwitcher switcher;
+    private final BackendServices.ModelLoader modelOpener;
+    private final ExportWriter fileOutputs;
+    private final Threads threads;
+
+    public TraceFiles(
+            WindowState workbench,
+            ModelSwitcher switcher,
+            BackendServices.ModelLoader modelOpener,
+            Threads threads) {
+        this.workbench = workbench;
+        this.modelOpener = modelOpener;
+        this.switcher = switcher;
+        fileOutputs = workbench.fileOutputs();
+        this.threads = threads;
+    }
+
+    /// True while there is an execution to save.
+    public BooleanBinding canSaveTrace() {
+        return Bindings.createBooleanBinding(
+                () -> currentTrace().isPresent(),
+                workbench.pageProperty(),
+                workbench.trace().displayedTraceProperty(),
+                workbench.explore().positionChangeCountProperty());
+    }
+
+    /// Returns the trace that the user is looking at. On the Explore page, this is the
+    /// sequence of steps that the user has taken. On any other page, it is the trace loaded in
+    /// the trace viewer.
+    private Optional<DisplayedTrace> currentTrace() {
+        return workbench.pageProperty().get() == Page.EXPLORE
+                ? exploredTrace(workbench.explore())
+                : workbench.trace().displayedTraceProperty().get();
+    }
+
+    private static Optional<DisplayedTrace> exploredTrace(ExploreViewModel explore) {
+        var exploredPath = explore.explorationTree().map(ExplorationTree::activePath);
+        return explore.configuredModel()
+                .flatMap(subject ->
+                        exploredPath.map(nodes ->
+                                exploredTrace(
+                                        subject,
+                                        nodes.getLast(),
+                                        explore.scenario().titleProperty().get())));
+    }
+
+    private static DisplayedTrace exploredTrace(
+            ConfiguredModel subject, ExplorationNode lastNode, String scenarioTitle) {
+        var firstViolation =
+                lastNode.claimResults().stream()
+                        .flatMap(it -> it.violations().stream())
+                        .findFirst();
+        var title =
+                firstViolation
+                        .map(violatedClaim -> "violates " + violatedClaim.property())
+                        .orElse(scenarioTitle.isBlank() ? "explored by hand" : scenarioTitle);
+        return new DisplayedTrace(
+                subject,
+                lastNode.traceFromRoot(),
+                firstViolation.isPresent() ? TraceOutcome.VIOLATED : TraceOutcome.REACHED,
+                title,
+                "");
+    }
+
+    /// Prompts for a file, and exports the current trace in the format of its extension.
+    public void save(FileChoosers choosers) {
+        currentTrace()
+                .ifPresent(it ->
+                        choosers.chooseTraceSaveFile(
+                                        it.configuredModel().loadedModel().model().name() + ".html")
+                                .ifPresent(file -> save(it, file, choosers)));
+    }
+
+    private void save(DisplayedTrace displayedTrace, Path file, FileChoosers choosers) {
+        var format = FileFormats.TRACE_FORMATS.findForFile(file);
+        if (format.isEmpty() && !TraceFileNames.isItfFile(file.toString())) {
+            workbench
+                    .notices()
+                    .showInformation(
+                            "Unsupported file extension. Use one of: %s, %s"
+                                    .formatted(
+                                            TraceFileNames.ITF_EXTENSION,
+                                            FileFormats.TRACE_FORMATS.describeExtensions()));
+            return;
+        }
+        if (format.isEmpty() && isPathOutOfBounds()) {
+            workbench
+                    .notices()
+                    .showInformation(
+                            "A trace file cannot store steps outside the checked bounds. Save a"
+                                    + " scenario instead.");
+            return;
+        }
+        var sequenceDiagram = CondensedSequence.of(currentSelection());
+        var fullSequence = currentSelection().sequenceDiagramProperty().get();
+        var notes = explorationNotes();
+        var manualExecution =
+                workbench.pageProperty().get() == Page.EXPLORE
+                        ? workbench.explore().activeExecution()
+                        : displayedTrace.injectedFaults().map(InjectedFaults::execution);
+        var diagramExporter = new DiagramExporter(fileOutputs, workbench.notices(), threads);
+        threads.submit(
+                () ->
+                        format.map(it ->
+                                        it.export(
+                                                toExecution(displayedTrace)
+                                                        .withFullSequence(fullSequence)
+                                                        .withVisibleSequence(sequenceDiagram)
+                                                        .withNotes(notes)))
+                                .orElseGet(() ->
+                                        ExportResult.of(
+                                                toItfJson(displayedTrace, notes, manualExecution)
+                                                        .getBytes(StandardCharsets.UTF_8))),
+                export -> diagramExporter.writeExport("trace", export, file, () -> save(choosers)),
+                workbench.notices()::reportError);
+    }
+
+    private boolean isPathOutOfBounds() {
+        return workbench.pageProperty().get() == Page.EXPLORE
+                && workbench
+                        .explore()
+                        .explorationTree()
+                        .filter(it -> it.activePath().getLast().isOutOfBounds())
+                        .isPresent();
+    }
+
+    private TraceSelection currentSelection() {
+        return workbench.pageProperty().get() == Page.EXPLORE
+                ? workbench.explore().traceViewModel()
+                : workbench.trace();
+    }
+
+    /// Returns the user's notes on the manually explored path, or an empty list if the Explore
+    /// page is not open.
+    private List<TraceNote> explorationNotes() {
+        if (workbench.pageProperty().get() != Page.EXPLORE) {
+            return List.of();
+        }
+        var scenario = workbench.explore().scenario();
+        var notes =
+                new ArrayList<>(
+                        TraceNote.introductionNotes(
+                                scenario.titleProperty().get(),
+                                scenario.descriptionProperty().get()));
+        var exploredPath =
+                workbench
+                        .explore()
+                        .explorationTree()
+                        .map(ExplorationTree::activePath)
+                        .orElse(List.of());
+        for (int stateIndex = 0; stateIndex < exploredPath.size(); stateIndex++) {
+            for (var noteText : exploredPath.get(stateIndex).notes()) {
+                notes.add(new TraceNote(stateIndex, noteText));
+            }
+        }
+        return notes;
+    }
+
+    private static ExportableTrace toExecution(DisplayedTrace displayedTrace) {
+        var subject = displayedTrace.configuredModel();
+        return ExportableTrace.of(
+                subject.name() + " – " + displayedTrace.title(),
+                List.of(displayedTrace.violationDetail(), subject.commandLine()).stream()
+                        .filter(line -> !line.isEmpty())
+                        .toList(),
+                displayedTrace.trace(),
+                subject.instance(),
+                displayedTrace.loopStartIndex());
+    }
+
+    private static String toItfJson(
+            DisplayedTrace displayedTrace,
+            List<TraceNote> notes,
+            Optional<ManualExecution> manualExecution) {
+        var subject = displayedTrace.configuredModel();
+        var claimName =
+                displayedTrace.title().substring(displayedTrace.title().lastIndexOf(' ') + 1);
+        var traceOrigin =
+                TraceOrigin.of(
+                        subject.modelNameOrPath(),
+                        subject.loadedModel(),
+                        subject.instance(),
+                        displayedTrace.outcome().verdictName(),
+                        subject.instance().model().claim(claimName).map(ClaimType::name));
+        var json =
+                ItfWriter.traceJson(
+                        traceOrigin, TraceTree.of(displayedTrace.trace(), subject.instance()));
+        displayedTrace.loopStartIndex().ifPresent(loopStart -> json.addProperty("loop", loopStart));
+        manualExecution.ifPresent(execution -> TraceInterventions.addToTrace(json, execution));
+        return ItfFile.formatWithChecksum(TraceNote.addToTrace(json, notes));
+    }
+
+    /// Opens a trace file and its model, replaying the trace to validate it.
+    public void open(Path file) {
+        threads.submit(
+                () -> readAndReplay(file),
+                displayedTrace -> {
+                    if (!displayedTrace
+                            .configuredModel()
+                            .modelNameOrPath()
+                            .equals(workbench.source().modelNameOrPathProperty().get())) {
+                        switcher.openWithoutPrompt(
+                                displayedTrace.configuredModel().modelNameOrPath());
+                    }
+                    workbench.openTrace(displayedTrace);
+                },
+                workbench.notices()::reportError);
+    }
+
+    /// Compares the displayed trace with the one in a file.
+    public void compareWithFile(Path file) {
+        threads.submit(
+                () -> readAndReplay(file),
+                workbench.trace()::compareWith,
+                workbench.notices()::reportError);
+    }
+
+    private DisplayedTrace readAndReplay(Path file) throws IOException {
+        var storedTrace = ItfFile.read(InputFileKind.TRACE.read(file));
+        var modelNameOrPath =
+                storedTrace
+                        .modelName()
+                        .map(name -> ModelPlace.beside(file, name))
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        file
+                                                + " does not name its model. Open a trace"
+                                                + " saved by Ironwright."));
+        var loadedModel = modelOpener.open(modelNameOrPath, storedTrace.classPath());
+        var instance = storedTrace.instantiate(loadedModel.model());
+        if (!(new ItfReplay(instance).replay(storedTrace.trace())
+                instanceof ItfReplay.ReplayResult.Accepted(var trace))) {
+            throw new IllegalArgumentException(
+                    ("The model %s cannot replay this trace. Run ./ironwright trace %s"
+                                    + " to find the mismatch.")
+                            .formatted(modelNameOrPath, file));
+        }
+        var subject =
+                new ConfiguredModel(
+                        modelNameOrPath,
+                        loadedModel,
+                        instance,
+                        Plan.DEFAULT,
+                        "./ironwright trace " + file);
+        var verdictText = storedTrace.recordedVerdict().orElse("");
+        return new DisplayedTrace(
+                subject,
+                trace,
+                TraceOutcome.of(verdictText.split(" ", 2)[0]),
+                verdictText.isEmpty() ? String.valueOf(file.getFileName()) : verdictText,
+                "",
+                Optional.empty(),
+                storedTrace.loopStartIndex().map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                storedTrace.manualExecution(instance, trace).map(InjectedFaults::of));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.ironwright.workbench.commands;
+
+import dev.ironwright.workbench.controls.Command;
+
+import javafx.scene.Scene;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The menu bar, which lists every command. On macOS, it appears in the system menu bar.
+public final class MainMenu extends MenuBar {
+
+    private final List<Command> menuCommands = new ArrayList<>();
+
+    public MainMenu(WorkbenchCommands commands, EditCommands editCommands) {
+        setUseSystemMenuBar(true);
+        setMinWidth(USE_PREF_SIZE);
+        var fileCommands = commands.fileCommands();
+        var runCommands = commands.runCommands();
+        var modelCommands = commands.modelCommands();
+        var viewCommands = commands.viewCommands();
+        addMenu(
+                "_File",
+                List.of(
+                        List.of(
+                                fileCommands.newProtocol(),
+                                fileCommands.openFile(),
+                                fileCommands.openFolder()),
+                        List.of(fileCommands.save(), fileCommands.saveCopy()),
+                        List.of(fileCommands.saveTrace(), fileCommands.compareWithStoredTrace()),
+                        List.of(modelCommands.generateCode()),
+                        List.of(viewCommands.closeWindow())));
+        addEditMenu(editCommands, viewCommands);
+        addMenu(
+                "_View",
+                List.of(
+                        commands.pageCommands().allCommands(),
+                        List.of(viewCommands.toggleLibrary(), viewCommands.toggleTheme()),
+                        viewCommands.zoomCommands(),
+                        List.of(
+                                viewCommands.toggleFullScreen(),
+                                viewCommands.togglePresentation())));
+        addMenu(
+                "_Run",
+                List.of(
+                        List.of(
+                                runCommands.startSearch(),
+                                runCommands.pauseSearch(),
+                                runCommands.stopSearch()),
+                        List.of(runCommands.checkSelectedClaim(), runCommands.checkAllClaims()),
+                        List.of(modelCommands.gradeLab()),
+                        List.of(
+                                runCommands.estimateSize(),
+                                runCommands.simulate(),
+                                modelCommands.runMutationTesting(),
+                                modelCommands.reduceTrace()),
+                        List.of(
+                                runCommands.startCluster(),
+                                runCommands.followLogs(),
+                                runCommands.stopCluster())));
+        addMenu(
+                "E_xplore",
+                List.of(
+                        commands.navigationCommands().allCommands(),
+                        commands.navigationCommands().playbackCommands(),
+                        List.of(modelCommands.toggleBugHunt())));
+        addSubmenu("Hosts", commands.navigationCommands().hostCommands().allCommands());
+        addSubmenu("Network", commands.navigationCommands().faultCommands().networkCommands());
+        addSubmenu("Events", commands.navigationCommands().faultCommands().storyCommands());
+        addMenu("_Help", List.of(List.of(modelCommands.openManual())));
+    }
+
+    private void addEditMenu(EditCommands editCommands, ViewCommands viewCommands) {
+        var sections = new ArrayList<>(editCommands.editorSections(viewCommands.editCommands()));
+        sections.add(List.of(editCommands.createEditStepCommand()));
+        sections.add(viewCommands.findCommands());
+        addMenu("_Edit", sections);
+    }
+
+    /// Registers all shortcuts, including the alternatives that the menus do not show.
+    public void installShortcuts(Scene scene) {
+        menuCommands.forEach(command -> command.installShortcuts(scene));
+        // JavaFX would let Alt activate a hidden menu bar, which then captures the arrow keys.
+        scene.addEventFilter(
+                KeyEvent.KEY_RELEASED,
+                event -> {
+                    if (event.getCode() == KeyCode.ALT && !getParent().isVisible()) {
+                        event.consume();
+                    }
+                });
+    }
+
+    /// Appends a submenu to the menu that was added last.
+    private void addSubmenu(String title, List<Command> submenuCommands) {
+        var submenu = new Menu(title);
+        submenuCommands.forEach(command -> submenu.getItems().add(command.createMenuItem()));
+        menuCommands.addAll(submenuCommands);
+        getMenus().getLast().getItems().add(submenu);
+    }
+
+    private void addMenu(String title, List<List<Command>> sections) {
+        var menu = new Menu(title);
+        // A modal question disables this node, which does not affect the system menu bar.
+        menu.disableProperty().bind(disabledProperty());
+        for (var section : sections) {
+            if (!menu.getItems().isEmpty()) {
+                menu.getItems().add(new SeparatorMenuItem());
+            }
+            section.forEach(command -> menu.getItems().add(command.createMenuItem()));
+            menuCommands.addAll(section);
+        }
+        getMenus().add(menu);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.ironwright.workbench.commands;
+
+import dev.ironwright.workbench.controls.Command;
+import dev.ironwright.workbench.services.FileChoosers;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
+
+import javafx.beans.binding.Bindings;
+
+import org.kordamp.ikonli.feather.Feather;
+
+import java.util.List;
+
+/// Commands for manual bug hunts, mutation testing, code generation, trace reduction, grading and
+/// help.
+public record ModelCommands(
+        Command toggleBugHunt,
+        Command runMutationTesting,
+        Command generateCode,
+        Command reduceTrace,
+        Command gradeLab,
+        Command openManual) {
+
+    public static ModelCommands of(WorkbenchViewModel workbench, FileChoosers choosers) {
+        var displayedTrace = workbench.trace().displayedTraceProperty();
+        return new ModelCommands(
+                new Command(
+                        "Start or end a manual bug hunt",
+                        Feather.CROSSHAIR,
+                        List.of(),
+                        () ->
+                                workbench.setBugHunt(
+                                        !workbench.explore().bugHuntModeProperty().get())),
+                new Command(
+                        "Run mutation testing",
+                        Feather.SCISSORS,
+                        List.of("Shift+F8"),
+                        workbench.analyses().mutationTesting().isBusy().not(),
+                        workbench.runActions()::runMutationTesting),
+                new Command(
+                        "Generate the implementation…",
+                        Feather.PACKAGE,
+                        List.of("Shift+F9"),
+                        workbench.analyses().codeGeneration().isBusy().not(),
+                        () ->
+                                choosers.chooseOutputFolder()
+                                        .ifPresent(workbench.runActions()::generateCode)),
+                new Command(
+                        "Reduce the trace to atomic steps",
+                        Feather.MINIMIZE_2,
+                        List.of(),
+                        Bindings.createBooleanBinding(
+                                () -> displayedTrace.get().isPresent(), displayedTrace),
+                        workbench.runActions()::reduceTrace),
+                new Command(
+                        "Grade",
+                        Feather.AWARD,
+                        List.of("Shortcut+Shift+G"),
+                        workbench.course().lab().canGrade(),
+                        workbench.course()::grade),
+                ManualCommand.of(workbench, choosers));
+    }
+}

@@ -1,0 +1,5 @@
+/// The root view model, and its restoration at startup.
+@NullMarked
+package dev.ironwright.workbench.session;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,12 @@
+package dev.ironwright.workbench.state;
+
+/// The pages of the main window.
+public enum Page {
+    START,
+    MODEL,
+    SEARCH,
+    TRACE,
+    EXPLORE,
+    CLAIMS,
+    CLUSTER
+}
