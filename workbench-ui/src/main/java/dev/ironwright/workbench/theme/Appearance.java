@@ -8,8 +8,19 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Parent;
 
+import java.util.List;
+
 /// Holds the current theme and zoom level, and applies the style sheets.
 public final class Appearance {
+    static final List<String> STYLE_SHEETS =
+            List.of(
+                    "workbench.css",
+                    "code.css",
+                    "search.css",
+                    "trace.css",
+                    "explore.css",
+                    "claims.css",
+                    "machine.css");
 
     private static final double MIN_ZOOM_FACTOR = 0.7;
     private static final double MAX_ZOOM_FACTOR = 3;
@@ -66,15 +77,15 @@ public final class Appearance {
 
     /// Styles this root now and whenever the theme changes.
     public void applyStyleSheets(Parent root) {
-        var styleSheetUrl =
-                Appearance.class
-                        .getResource("/dev/ironwright/workbench/theme/workbench.css")
-                        .toExternalForm();
+        var urls =
+                STYLE_SHEETS.stream()
+                        .map(name -> Appearance.class.getResource(name).toExternalForm())
+                        .toList();
         // Add the sheet to the scene: on a parent, JavaFX would repeat the lookup per node.
         root.sceneProperty()
                 .subscribe(scene -> {
                     if (scene != null) {
-                        scene.getStylesheets().setAll(styleSheetUrl);
+                        scene.getStylesheets().setAll(urls);
                     }
                 });
         theme.subscribe(currentTheme -> {

@@ -22,7 +22,11 @@ class ThemeColoursTest {
     @ParameterizedTest
     @EnumSource
     void everyColourUsedByTheStyleSheetIsDefined(Theme theme) throws IOException {
-        var styleSheet = read("/dev/ironwright/workbench/theme/workbench.css");
+        var sheets = new StringBuilder();
+        for (var name : Appearance.STYLE_SHEETS) {
+            sheets.append(read("/dev/ironwright/workbench/theme/" + name));
+        }
+        var styleSheet = sheets.toString();
         var defined = new TreeSet<String>();
         addDeclared(read(theme.userAgentStylesheet()), defined);
         addDeclared(block(styleSheet, "." + theme.settingsName()), defined);
