@@ -136,7 +136,7 @@ public record Verification(
             return Optional.of("its status is " + status.verdict().label());
         }
         if (doubts.hasSourceWarning(claim)) {
-            return Optional.of("a warning about the source code may affect it");
+            return Optional.of("a warning about the source code may affect this claim");
         }
         var evidence = doubts.evidence();
         return evidence.modelError().isPresent()
