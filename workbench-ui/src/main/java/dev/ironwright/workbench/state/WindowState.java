@@ -12,6 +12,7 @@ import dev.ironwright.workbench.library.LibraryViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
 import dev.ironwright.workbench.questions.ConfirmationViewModel;
+import dev.ironwright.workbench.results.store.ResultStore;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.RunViewModel;
@@ -37,6 +38,7 @@ import java.util.function.Consumer;
 public class WindowState {
 
     private final LibraryViewModel library;
+    private final ResultStore store;
     private final SourceViewModel source;
     private final SearchFormViewModel form;
     private final RunViewModel searchRun;
@@ -61,7 +63,8 @@ public class WindowState {
             NoticesViewModel notices) {
         this.notices = notices;
         library = new LibraryViewModel(services.protocolCatalog(), settings, threads);
-        source = new SourceViewModel(services.modelLoader(), threads);
+        store = new ResultStore(settings.settingsFolder(), threads, notices::showInformation);
+        source = new SourceViewModel(store.tracking(services.modelLoader()), threads);
         searchRun = new RunViewModel(services.modelChecker(), threads);
         trace =
                 new TraceViewModel(
@@ -112,6 +115,10 @@ public class WindowState {
 
     public LibraryViewModel library() {
         return library;
+    }
+
+    public ResultStore store() {
+        return store;
     }
 
     public SourceViewModel source() {

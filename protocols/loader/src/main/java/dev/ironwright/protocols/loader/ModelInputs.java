@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.loader;
 
 import com.google.common.collect.Maps;
+import com.google.common.hash.Hashing;
 
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
 import dev.ironwright.protocols.loader.internal.source.FileVersion;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// An immutable snapshot of the files that determine the result of [Loader#load]: the sources
@@ -79,6 +81,19 @@ public final class ModelInputs {
         return classPath.equals(other.classPath)
                 && Maps.transformValues(files, FileVersion::contentHash)
                         .equals(Maps.transformValues(other.files, FileVersion::contentHash));
+    }
+
+    /// Returns a digest of the class path and of each input's path and content, for comparison
+    /// with a snapshot that another process took.
+    public String contentDigest() {
+        var hasher = Hashing.sha256().newHasher();
+        for (var library : classPath) {
+            hasher.putUnencodedChars(library.toAbsolutePath().normalize() + "\0");
+        }
+        for (var file : new TreeMap<>(files).entrySet()) {
+            hasher.putUnencodedChars("\0" + file.getKey() + "\0" + file.getValue().contentHash());
+        }
+        return hasher.hash().toString();
     }
 
     /// Returns true if an input was changed, or only saved again, since the earlier snapshot.

@@ -1,0 +1,98 @@
+package dev.ironwright.workbench.results.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
+
+import dev.ironwright.workbench.services.SafeFileWriter;
+
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/// A folder of bounded size with one compressed file for each key. Files are replaced
+/// atomically, so windows need no lock: the last writer wins. The gzip checksum detects damage.
+///
+/// @param build identifies the program. The files of any other build are ignored
+record ResultFiles(Path folder, String build, long maxFolderBytes) {
+    private static final int FORMAT_VERSION = 1;
+    private static final int MAX_TEXT_BYTES = 32 << 20;
+    private static final int BLOCK_BYTES = 4096;
+
+    /// Returns the text, or empty if the file is missing, damaged or from another build.
+    Optional<String> read(String key) {
+        try (var file = Files.newInputStream(fileOf(key));
+                var content = new GZIPInputStream(file)) {
+            var text = new String(content.readNBytes(MAX_TEXT_BYTES), UTF_8);
+            var header = headerOf(key);
+            boolean isComplete = content.read() < 0; // Reaching the end verifies the checksum.
+            return isComplete && text.startsWith(header)
+                    ? Optional.of(text.substring(header.length()))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Replaces the key's text. If that fails, the earlier text is removed: it is superseded.
+    void write(String key, String text) throws IOException {
+        try {
+            SafeFileWriter.write(fileOf(key), compress(headerOf(key) + text));
+        } catch (IOException e) {
+            Files.deleteIfExists(fileOf(key));
+            throw e;
+        }
+        deleteOldestFiles();
+    }
+
+    private static byte[] compress(String text) throws IOException {
+        var bytes = text.getBytes(UTF_8);
+        if (bytes.length > MAX_TEXT_BYTES) {
+            throw new IOException("it exceeds %d MB".formatted(MAX_TEXT_BYTES >> 20));
+        }
+        var compressed = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(compressed)) {
+            out.write(bytes);
+        }
+        return compressed.toByteArray();
+    }
+
+    /// Uses [File], whose methods tolerate a file that another window has just deleted.
+    private void deleteOldestFiles() throws IOException {
+        try (var paths = Files.list(folder)) {
+            var newestFirst =
+                    paths.map(Path::toFile)
+                            .filter(File::isFile)
+                            .map(file -> Map.entry(file, file.lastModified()))
+                            .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                            .map(Map.Entry::getKey)
+                            .toList();
+            long totalBytes = 0;
+            for (var file : newestFirst) {
+                totalBytes += Math.max(BLOCK_BYTES, file.length());
+                if (totalBytes > maxFolderBytes) {
+                    Files.deleteIfExists(file.toPath());
+                }
+            }
+        }
+    }
+
+    private String headerOf(String key) {
+        return "ironwright-results %d %s %s\n".formatted(FORMAT_VERSION, build, digest(key));
+    }
+
+    Path fileOf(String key) {
+        return folder.resolve(digest(key) + ".gz");
+    }
+
+    private static String digest(String key) {
+        return Hashing.sha256().hashUnencodedChars(key).toString();
+    }
+}
