@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.claims;
 
+import javafx.beans.value.ObservableValue;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimStatus;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
@@ -356,5 +358,16 @@ public final class ClaimsPageViewModel {
                         explanationJob.start(
                                 () -> row.finding().explanationLines(row.name(), row.status()),
                                 explanation::set));
+    }
+
+    /// Returns the model to which the current results belong.
+    public Optional<Loaded> currentModel() {
+        return currentModel;
+    }
+
+    /// The trace that explains the selected claim's status.
+    public ObservableValue<Optional<DisplayedTrace>> currentTraceProperty() {
+        return explanation.map(
+                lines -> lines.stream().flatMap(it -> it.trace().stream()).findFirst());
     }
 }

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.invariants.report.document.ReportDocument;
+import java.util.Optional;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
@@ -227,5 +229,12 @@ public final class ProofViewModel {
 
     public void cancel() {
         job.stopControl().stop();
+    }
+
+    /// Returns the report of the latest proof attempt, unless it is outdated.
+    public Optional<ReportDocument> currentReport() {
+        return state.get() instanceof State.Finished(var _, var document) && !isOutdated.get()
+                ? Optional.of(document.fullReport())
+                : Optional.empty();
     }
 }
