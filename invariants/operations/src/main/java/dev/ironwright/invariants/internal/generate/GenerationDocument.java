@@ -179,7 +179,7 @@ final class GenerationDocument {
                                 formatCount(comparisonCounts.starts(), "initial host state"),
                                 formatCount(comparisonCounts.messages(), "message"));
         var remedy =
-                isViolated ? " The model has a known failure: fix it before you deploy this code." : "";
+                isViolated ? " The model fails its check: fix it before you deploy this code." : "";
         var match =
                 new Sentence(
                         isViolated ? Severity.CAUTION : verdictSentence.severity(),
