@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 /// for each binding of the claim's variables.
 final class LassoDecider {
 
-    private static final int PREMISE_BIT = 1;
-    private static final int CONCLUSION_BIT = 2;
+    static final int PREMISE_BIT = 1;
+    static final int CONCLUSION_BIT = 2;
 
     /// The number of states in which a binding is evaluated before its cache is judged.
     private static final int CACHE_TRIAL_STATES = 1 << 12;
@@ -144,7 +144,7 @@ final class LassoDecider {
     /// Evaluates the premise and the conclusion of a liveness claim in one state. Returns
     /// `PREMISE_BIT` if the premise holds, combined with `CONCLUSION_BIT` if the conclusion
     /// holds.
-    private static int evaluatePredicates(Claim claim, boolean arePacketsInFlight) {
+    static int evaluatePredicates(Claim claim, boolean arePacketsInFlight) {
         return switch ((Temporal) claim) {
             case LeadsTo temporalClaim ->
                     (arePacketsInFlight && temporalClaim.from() ? PREMISE_BIT : 0)

@@ -1,0 +1,137 @@
+package dev.ironwright.invariants.liveness;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Lasso;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.rows.Event;
+import dev.ironwright.explorer.rows.Row;
+import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.StateVectorCodec;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.FixedTuples;
+import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.protocols.AssumedBound;
+import dev.ironwright.protocols.Eventually;
+import dev.ironwright.protocols.EventuallyAlways;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/// Checks one given execution for a deadlock or a liveness violation, without a search. For
+/// internal use. Not thread-safe, and model code runs without a timeout.
+public final class ExecutionChecker {
+    private final Instance instance;
+    private final Tables tables;
+    private final StateVectorCodec codec;
+    private final StateClaims claims;
+
+    private record Move(Event event, GlobalState after) {}
+
+    public ExecutionChecker(Instance instance) {
+        this.instance = instance;
+        tables = new Tables(instance);
+        codec = new StateVectorCodec(tables);
+        claims = new StateClaims(instance);
+    }
+
+    /// Returns true if a search would report this state as a deadlock.
+    public boolean isDeadlock(GlobalState state) {
+        return claims.admits(state)
+                && rowsOf(state).stream().noneMatch(Row::progresses)
+                && !claims.isFinal(state)
+                && !(tables.hasEnvironment() && tables.waitsForClocks(codec.encode(state)));
+    }
+
+    /// Returns true if repeating the lasso's loop forever makes a temporal claim false,
+    /// regardless of fairness.
+    public boolean refutes(Lasso lasso, ClaimType claim) {
+        var states = lasso.trace().states();
+        states.forEach(this::rowsOf); // Registers the packets over which a claim quantifies.
+        var vectors = states.stream().map(codec::encode).toList();
+        return new FixedTuples(tables)
+                .of(claim, () -> LassoDecider::evaluatePredicates).stream()
+                        .map(binding -> vectors.stream().mapToInt(binding::answer).toArray())
+                        .anyMatch(predicates -> isFalse(claim, predicates, lasso.loop()));
+    }
+
+    private static boolean isFalse(ClaimType claim, int[] predicates, int loopStart) {
+        IntPredicate concludes = i -> (predicates[i] & LassoDecider.CONCLUSION_BIT) != 0;
+        if (claim.is(EventuallyAlways.class)) {
+            return !IntStream.range(loopStart, predicates.length).allMatch(concludes);
+        }
+        int lastConclusion =
+                IntStream.range(0, predicates.length).filter(concludes).max().orElse(-1);
+        if (claim.is(Eventually.class)) {
+            return lastConclusion < 0;
+        }
+        return lastConclusion < loopStart
+                && IntStream.range(lastConclusion + 1, predicates.length)
+                        .anyMatch(i -> (predicates[i] & LassoDecider.PREMISE_BIT) != 0);
+    }
+
+    /// Returns a fairness condition that the loop violates, such as `weakly fair Take of host0`.
+    public Optional<String> violatedFairness(Lasso lasso) {
+        var conditions = new FairnessConditions(instance.setup().fairness());
+        var truncations = new BoundTruncations(tables);
+        var counts = new FairnessCounts();
+        BiConsumer<Event, Boolean> count =
+                (event, isTaken) ->
+                        Arrays.stream(conditions.conditionIdsOf(event))
+                                .forEach(id -> counts.countEnabled(id, isTaken));
+        var states = lasso.trace().states();
+        var transitions = lasso.trace().transitions();
+        for (int i = lasso.loop(); i < states.size(); i++) {
+            counts.beginNextState();
+            for (var row : rowsOf(states.get(i))) {
+                for (var move : changingMoves(states.get(i), row)) {
+                    var transition = new Trace.Transition(move.event().step(), move.after());
+                    count.accept(
+                            move.event(),
+                            i < transitions.size() && transitions.get(i).equals(transition));
+                }
+                if (truncations.mayRemoveSteps()) {
+                    truncations.stepsRemovedFrom(row).forEach(event -> count.accept(event, false));
+                }
+            }
+        }
+        return IntStream.range(0, counts.enabledConditionCount())
+                .map(counts::enabledConditionAt)
+                .filter(id -> !counts.isTaken(id))
+                .filter(id -> conditions.get(id).isStrong() || counts.isAlwaysEnabled(id))
+                .mapToObj(id -> conditions.get(id).label())
+                .findFirst();
+    }
+
+    private List<Row> rowsOf(GlobalState state) {
+        var rows = new Row[tables.rowsAtMost()];
+        int rowCount = tables.rowsOf(codec.encode(state), rows);
+        return Arrays.asList(rows).subList(0, rowCount);
+    }
+
+    private List<Move> changingMoves(GlobalState state, Row row) {
+        var vector = codec.encode(state);
+        var moves = new ArrayList<Move>();
+        for (int i = 0; i < row.size(); i++) {
+            var successor = new Arrival(tables.width());
+            tables.apply(vector, row, i, successor);
+            var after = codec.decode(successor.state());
+            if (!Arrays.equals(vector, successor.state()) && !isExcludedByAssumption(after)) {
+                moves.add(new Move(row.event(i), after));
+            }
+        }
+        return moves;
+    }
+
+    private boolean isExcludedByAssumption(GlobalState state) {
+        return claims.leavingOut(state).stream()
+                .flatMap(name -> instance.model().claim(name).stream())
+                .anyMatch(it -> AssumedBound.reasonFor(instance.setup(), it.record()).isPresent());
+    }
+}
