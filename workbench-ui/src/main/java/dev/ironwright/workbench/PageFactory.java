@@ -7,19 +7,29 @@ import dev.ironwright.workbench.bounds.BoundsView;
 import dev.ironwright.workbench.claims.ClaimsPage;
 import dev.ironwright.workbench.cluster.ClusterView;
 import dev.ironwright.workbench.commands.WorkbenchCommands;
+import dev.ironwright.workbench.controls.OutdatedStyle;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.explore.ExploreContext;
 import dev.ironwright.workbench.explore.ExploreView;
 import dev.ironwright.workbench.picture.DiagramViews;
+import dev.ironwright.workbench.results.CounterexamplesView;
 import dev.ironwright.workbench.run.SearchView;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.SourceView;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.trace.TraceView;
 
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.SplitPane;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 import java.util.List;
 
@@ -46,22 +56,25 @@ record PageFactory(
     }
 
     ExploreView createExplorePage() {
-        return new ExploreView(
-                viewModel.explore(),
-                appearance.palette(),
-                choosers,
-                viewModel.library().protocolsProperty(),
-                new ExploreContext(
-                        viewModel.manualExploration().isOutdated(),
-                        viewModel.source().openingProperty(),
-                        viewModel.manualExploration()::beginExploration,
-                        viewModel.manualExploration()::replayOnEditedModel,
-                        new WorkbenchBanner(viewModel, sourceView)::showClaimInSource,
-                        commands.navigationCommands().searchFromHere(),
-                        DiagramViews.createDiagrams(
-                                viewModel.explore().diagrams(),
-                                appearance.palette(),
-                                this::saveDrawing)));
+        var page =
+                new ExploreView(
+                        viewModel.explore(),
+                        appearance.palette(),
+                        choosers,
+                        viewModel.library().protocolsProperty(),
+                        new ExploreContext(
+                                viewModel.manualExploration().isOutdated(),
+                                viewModel.source().openingProperty(),
+                                viewModel.manualExploration()::beginExploration,
+                                viewModel.manualExploration()::replayOnEditedModel,
+                                new WorkbenchBanner(viewModel, sourceView)::showClaimInSource,
+                                commands.navigationCommands().searchFromHere(),
+                                DiagramViews.createDiagrams(
+                                        viewModel.explore().diagrams(),
+                                        appearance.palette(),
+                                        this::saveDrawing)));
+        OutdatedStyle.bind(page, viewModel.manualExploration().isOutdated());
+        return page;
     }
 
     SearchView createSearchPage() {
@@ -110,8 +123,19 @@ record PageFactory(
     SplitPane createModelPage() {
         var boundsView =
                 new BoundsView(viewModel.form(), viewModel.runDisabledReason(), runButton());
-        boundsView.setMinWidth(270);
-        var page = new SplitPane(sourceView, boundsView);
+        VBox.setVgrow(boundsView, Priority.ALWAYS);
+        var sidebar = new VBox(createCounterexampleList(), boundsView);
+        sidebar.setMinWidth(270);
+        var page = new SplitPane(sourceView, sidebar);
+        page.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                event -> {
+                    if (event.getCode() != KeyCode.F5) {
+                        viewModel.setMayLeaveEditor(false);
+                    }
+                });
+        sourceView.addEventFilter(
+                MouseEvent.MOUSE_PRESSED, _ -> viewModel.setMayLeaveEditor(false));
         // Both panes still hold the previous model. Hiding them would move the focus.
         viewModel
                 .source()
@@ -120,8 +144,35 @@ record PageFactory(
                     sourceView.setOpacity(isOpening ? 0 : 1);
                     boundsView.setOpacity(isOpening ? 0 : 1);
                 });
-        Panes.setLastItemWidth(page, boundsView, 310);
+        Panes.setLastItemWidth(page, sidebar, 310);
         return page;
+    }
+
+    private Node createCounterexampleList() {
+        var list =
+                new CounterexamplesView(
+                        viewModel.counterexamples(),
+                        (trace, compared) -> {
+                            viewModel.openTrace(trace);
+                            compared.ifPresent(viewModel.trace()::compareWith);
+                        },
+                        viewModel.notices()::showInformation);
+        var entries = viewModel.counterexamples().entriesProperty();
+        var isBugHunt = viewModel.explore().bugHuntModeProperty();
+        Runnable update = () -> Panes.setShown(list, !entries.get().isEmpty() && !isBugHunt.get());
+        entries.subscribe(_ -> update.run());
+        isBugHunt.subscribe(_ -> update.run());
+        // A click on Dismiss removes the focused button.
+        list.addEventHandler(
+                ActionEvent.ACTION,
+                _ -> {
+                    if (viewModel.pageProperty().get() == Page.MODEL) {
+                        sourceView.lookupAll(".code-area").stream()
+                                .findFirst()
+                                .ifPresent(Node::requestFocus);
+                    }
+                });
+        return list;
     }
 
     private Button runButton() {

@@ -8,6 +8,7 @@ import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.platform.DesktopOpener;
 import dev.ironwright.workbench.platform.PlatformChoosers;
 import dev.ironwright.workbench.platform.WindowBounds;
+import dev.ironwright.workbench.results.store.ResultStore;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.FileSettings;
 import dev.ironwright.workbench.services.Settings;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -46,6 +48,7 @@ public final class WorkbenchApplication extends Application {
     private static final String SCALE_KEY = "scale";
     private static final String BUG_HUNT_OPTION = "hunt";
 
+    private Optional<ResultStore> resultStore = Optional.empty();
     private final NoticesViewModel notices = new NoticesViewModel();
     private final ExecutorService backgroundExecutor =
             Executors.newCachedThreadPool(task -> {
@@ -73,6 +76,7 @@ public final class WorkbenchApplication extends Application {
         var viewModel =
                 new WorkbenchViewModel(
                         BackendServices.production(classPath()), settings, threads, notices);
+        resultStore = Optional.of(viewModel.store());
         WorkbenchApp.launchedCourse().ifPresent(viewModel.course()::install);
         var choosers = new PlatformChoosers(stage, addressOpener(threads));
         var workbench = new Workbench(viewModel, choosers, appearance);
@@ -169,7 +173,10 @@ public final class WorkbenchApplication extends Application {
     }
 
     @Override
-    public void stop() {
+    public void stop() throws InterruptedException {
+        if (resultStore.isPresent()) {
+            resultStore.get().flush();
+        }
         backgroundExecutor.shutdownNow();
     }
 

@@ -2,6 +2,7 @@ package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.run.BannerView;
@@ -9,10 +10,14 @@ import dev.ironwright.workbench.run.BannerViewModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.ViolatedClaim;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
+import dev.ironwright.workbench.source.SourceDiagnostic;
 import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.state.ModelPaths;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import javafx.beans.binding.Bindings;
+import javafx.scene.control.Button;
 
 import java.util.Optional;
 
@@ -24,11 +29,11 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                 new BannerViewModel(
                         workbench.searchRun(),
                         workbench.modelTitle(),
-                        workbench.runDisabledReason(),
+                        Bindings.createStringBinding(
+                                this::notReadyReason,
+                                workbench.runDisabledReason(),
+                                workbench.source().diagnosticsProperty()),
                         workbench.pageBanner());
-        var traceLink =
-                Buttons.linkButton(
-                        "Show the trace", () -> workbench.pageProperty().set(Page.TRACE));
         var sourceLink =
                 Buttons.linkButton(
                         "Show in the source",
@@ -38,22 +43,13 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                                                 claim -> showClaimInSource(claim.claimName()),
                                                 this::showErrorInSource));
         sourceLink.setId("banner-source");
-        Runnable updateTraceLink =
-                () -> {
-                    var displayedTrace = workbench.trace().displayedTraceProperty().get();
-                    var isOffTracePage = workbench.pageProperty().get() != Page.TRACE;
-                    Panes.setShown(traceLink, displayedTrace.isPresent() && isOffTracePage);
-                    traceLink.setText(traceLinkText(displayedTrace));
-                };
-        workbench.trace().displayedTraceProperty().subscribe(updateTraceLink);
-        workbench.pageProperty().subscribe(updateTraceLink);
-        updateTraceLink.run();
-        var bannerView = new BannerView(bannerModel, sourceLink, traceLink);
+        var bannerView = new BannerView(bannerModel, sourceLink, createTraceLink());
         Runnable updateViolation =
                 () -> {
                     var claim = violatedClaim();
                     var runState = workbench.searchRun().stateProperty().get();
                     bannerView.setViolatedComment(claim.flatMap(ViolatedClaim::quotedComment));
+                    bannerView.setCompact(workbench.pageProperty().get() == Page.MODEL);
                     bannerView.setValuesWrapped(
                             claim.isEmpty() || workbench.pageProperty().get() != Page.TRACE);
                     bannerView.setValuesShown(
@@ -68,6 +64,43 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
         return bannerView;
     }
 
+    /// Also reports the errors in unsaved text, which do not disable Run.
+    private String notReadyReason() {
+        var reason = workbench.runDisabledReason().get();
+        long errorCount =
+                workbench.source().diagnosticsProperty().get().stream()
+                        .filter(it -> it.severity() == SourceDiagnostic.Severity.ERROR)
+                        .count();
+        return reason.isEmpty() && errorCount > 0
+                ? "The model has %s: see the problems below the source."
+                        .formatted(TextFormat.formatCount(errorCount, "error"))
+                : reason;
+    }
+
+    private Button createTraceLink() {
+        var link = Buttons.linkButton("", this::showDescribedTraces);
+        link.setId("banner-trace");
+        Runnable update =
+                () -> {
+                    var trace = workbench.bannerTraces().get().stream().findFirst();
+                    Panes.setShown(
+                            link,
+                            trace.isPresent() && workbench.pageProperty().get() != Page.TRACE);
+                    link.setText(traceLinkText(trace));
+                };
+        workbench.bannerTraces().subscribe(_ -> update.run());
+        workbench.pageProperty().subscribe(_ -> update.run());
+        return link;
+    }
+
+    private void showDescribedTraces() {
+        var traces = workbench.bannerTraces().get();
+        if (!workbench.trace().displayedTraceProperty().get().equals(traces.stream().findFirst())) {
+            workbench.trace().showTraces(traces);
+        }
+        workbench.pageProperty().set(Page.TRACE);
+    }
+
     /// Returns the claim whose violation the banner reports.
     private Optional<ViolatedClaim> violatedClaim() {
         if (workbench.pageBanner().get().isPresent()) {
@@ -76,6 +109,7 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                     .displayedTraceProperty()
                     .get()
                     .filter(_ -> workbench.pageProperty().get() == Page.TRACE)
+                    .filter(trace -> !workbench.isOutdated(trace.configuredModel()))
                     .flatMap(DisplayedTrace::violatedClaim);
         }
         return violationOf(workbench.searchRun().stateProperty().get())

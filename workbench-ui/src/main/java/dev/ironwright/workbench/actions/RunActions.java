@@ -35,15 +35,21 @@ public final class RunActions {
         this.manualExploration = manualExploration;
     }
 
+    /// Starts a search, and switches to the Search page unless the editor is in view.
     public void startSearch() {
         if (workbench.runDisabledReason().get().isEmpty()) {
+            var page = workbench.pageProperty();
+            var startPage = page.get();
+            workbench.setMayLeaveEditor(startPage == Page.MODEL);
             withSavedModel(subject -> {
                 if (workbench.searchRun().isRunning().get()) {
                     return; // Run was requested twice.
                 }
                 var checkpointedSearch = workbench.form().withCheckpoint(subject);
                 workbench.trace().clear();
-                workbench.pageProperty().set(Page.SEARCH);
+                if (page.get() == startPage && startPage != Page.MODEL) {
+                    page.set(Page.SEARCH);
+                }
                 workbench.searchRun().startSearch(checkpointedSearch);
             });
         }
@@ -101,11 +107,13 @@ public final class RunActions {
         }
         // The statistics and trace of an outdated search would seem to belong to the export.
         var searchRun = workbench.searchRun();
+        var state = searchRun.stateProperty().get();
         boolean hasCurrentResult =
-                searchRun.stateProperty().get() instanceof RunState.Finished
+                (state instanceof RunState.Finished || state instanceof RunState.Restored)
                         && !searchRun.resultOutdatedProperty().get();
         if (!hasCurrentResult && !searchRun.isRunning().get()) {
             searchRun.clearResult();
+            workbench.searchResults().clear();
             workbench.trace().clear();
         }
         workbench.claims().showClaims(subject.loadedModel());
@@ -206,6 +214,9 @@ public final class RunActions {
                         workbench.trace().clear();
                         workbench.pageProperty().set(Page.SEARCH);
                         workbench.searchRun().startSearch(continuedSubject);
+                        if (workbench.isOutdated(continuedSubject)) {
+                            workbench.searchRun().markOutdated();
+                        }
                     });
         } catch (IllegalArgumentException e) {
             workbench.notices().showInformation(String.valueOf(e.getMessage()));
@@ -240,6 +251,12 @@ public final class RunActions {
     }
 
     private void withSavedModel(Consumer<ConfiguredModel> callback) {
-        workbench.source().withCurrentModel(model -> workbench.instantiateModel(model, callback));
+        var source = workbench.source();
+        source.withCurrentModel(model -> {
+            workbench.instantiateModel(model, callback);
+            if (source.hasUnsavedChangesProperty().get()) {
+                workbench.markResultsOutdated(); // The user typed during the compilation.
+            }
+        });
     }
 }

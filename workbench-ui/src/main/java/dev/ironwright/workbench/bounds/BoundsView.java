@@ -94,13 +94,9 @@ public final class BoundsView extends VBox {
         reasonLabel.getStyleClass().add("hindrance");
         reasonLabel.textProperty().bind(disabledReason);
         disabledReason.subscribe(text -> Panes.setShown(reasonLabel, !text.isEmpty()));
-        var commandBox = new VBox(4, Panes.headingLabel("Equivalent command"));
-        commandBox
-                .getChildren()
-                .add(
-                        CopyableTextField.multiLine(
-                                commandLine,
-                                "Runs the same check in a terminal, from the project folder."));
+        var commandBox =
+                CopyableTextField.singleLine(
+                        commandLine, "Runs the same check in a terminal, from the project folder.");
         commandLine.subscribe(text -> Panes.setShown(commandBox, !text.isEmpty()));
         var footer = new VBox();
         Panes.addWhenShown(footer, reasonLabel, runButton, commandBox);

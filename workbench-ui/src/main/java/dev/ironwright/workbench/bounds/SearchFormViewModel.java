@@ -71,6 +71,7 @@ public final class SearchFormViewModel {
             if (isFormFilled) {
                 storedForm()
                         .save(bounds.commandLineSettingsProperty().get(), ModelOptions.of(options));
+                storedForm().saveSearch(options, claimSelection.deselectedNames());
             }
         });
     }
@@ -129,7 +130,8 @@ public final class SearchFormViewModel {
                         ? new SavedInput(bounds.textsByBound(), claimSelection.deselectedNames())
                         : savedInputsByModel.getOrDefault(
                                 modelNameOrPath.getValue(),
-                                new SavedInput(storedForm().bounds(), Set.of()));
+                                new SavedInput(
+                                        storedForm().bounds(), storedForm().deselectedClaims()));
         var previousValues = savedInput.boundValues();
         var deselectedClaims = savedInput.deselectedClaims();
         boolean isNewModel = !isFormFilled;
@@ -150,6 +152,7 @@ public final class SearchFormViewModel {
                 .setDefaultOrder(prefersSymbolicSearch ? Order.SYMBOLIC : Plan.DEFAULT.order());
         if (isNewModel) {
             storedForm().options(ModelOptions.of(options)).applyTo(options);
+            storedForm().restoreSearch(options);
         }
         isFormFilled = true;
     }

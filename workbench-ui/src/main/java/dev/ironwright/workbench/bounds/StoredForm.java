@@ -7,10 +7,15 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.workbench.services.Settings;
 
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.StringProperty;
+
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Keeps the bounds and options that the user has entered for one model across restarts.
 record StoredForm(Settings settings, String modelNameOrPath) {
@@ -31,6 +36,56 @@ record StoredForm(Settings settings, String modelNameOrPath) {
                         "por=" + options.partialOrder().name(),
                         "network=" + options.network().map(Network::name).orElse(""),
                         "checkpoint=" + options.checkpointFolder()));
+    }
+
+    /// Stores the remaining settings of a search, so that its result applies after a restart.
+    void saveSearch(OptionsViewModel options, Set<String> deselectedClaims) {
+        var lines = new ArrayList<String>();
+        textFields(options).forEach((name, field) -> lines.add(name + "=" + field.get()));
+        checkBoxes(options).forEach((name, box) -> lines.add(name + "=" + box.get()));
+        settings.putList("search." + modelNameOrPath, lines.stream().sorted().toList());
+        settings.putList(
+                "deselected." + modelNameOrPath, deselectedClaims.stream().sorted().toList());
+    }
+
+    void restoreSearch(OptionsViewModel options) {
+        var stored = read("search.");
+        textFields(options)
+                .forEach((name, field) -> field.set(stored.getOrDefault(name, field.get())));
+        checkBoxes(options)
+                .forEach((name, box) -> {
+                    if (String.valueOf(!box.get()).equals(stored.get(name))) {
+                        box.set(!box.get());
+                    }
+                });
+    }
+
+    Set<String> deselectedClaims() {
+        return Set.copyOf(settings.getList("deselected." + modelNameOrPath));
+    }
+
+    private static Map<String, StringProperty> textFields(OptionsViewModel options) {
+        return Map.of(
+                "workers",
+                options.workersProperty(),
+                "max-depth",
+                options.maxDepthProperty(),
+                "max-states",
+                options.maxStatesProperty(),
+                "max-time",
+                options.maxTimeProperty(),
+                "memory",
+                options.strategy().memoryLimitProperty());
+    }
+
+    private static Map<String, BooleanProperty> checkBoxes(OptionsViewModel options) {
+        return Map.of(
+                "deadlock",
+                options.deadlockProperty(),
+                "exact",
+                options.strategy().exactComparisonProperty(),
+                "no-optimizations",
+                options.strategy().optimizationsDisabledProperty());
     }
 
     Map<String, String> bounds() {

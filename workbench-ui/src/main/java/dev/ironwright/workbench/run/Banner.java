@@ -48,6 +48,12 @@ public record Banner(
                 summary.warnings().stream().map(Sentence::toString).collect(joining("\n")));
     }
 
+    /// Returns this banner without its colour, for a result that predates a change.
+    public Banner outdated(String advice) {
+        return new Banner(
+                Severity.NEUTRAL, "Before your last changes: " + headline, advice, monospacedText);
+    }
+
     /// Shortens a very long text by replacing its middle with an ellipsis.
     private static String abbreviate(String text) {
         return text.length() <= 3 * MAX_LINE_LENGTH

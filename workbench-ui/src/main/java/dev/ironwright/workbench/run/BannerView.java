@@ -75,6 +75,11 @@ public final class BannerView extends HBox {
                 PseudoClass.getPseudoClass("secondary"), quotedComment.isPresent());
     }
 
+    /// Uses smaller text and margins, to leave room for the editor.
+    public void setCompact(boolean isCompact) {
+        pseudoClassStateChanged(PseudoClass.getPseudoClass("compact"), isCompact);
+    }
+
     /// Shows or hides the monospaced values, which can take several lines.
     public void setValuesShown(boolean isShown) {
         showsValues = isShown;

@@ -44,7 +44,12 @@ public final class BannerViewModel {
             ObservableValue<String> modelName,
             ObservableValue<String> disabledReason) {
         var runBanner = describeRun(runViewModel, modelName, disabledReason);
-        return runViewModel.resultOutdatedProperty().get() ? markOutdated(runBanner) : runBanner;
+        if (!runViewModel.resultOutdatedProperty().get()
+                || runViewModel.stateProperty().get().isRunning()) {
+            return runBanner;
+        }
+        var reason = disabledReason.getValue();
+        return runBanner.outdated(reason.isEmpty() ? "Run again to update the result." : reason);
     }
 
     public ObjectBinding<Banner> banner() {
@@ -57,6 +62,7 @@ public final class BannerViewModel {
             ObservableValue<String> disabledReason) {
         return switch (runViewModel.stateProperty().get()) {
             case RunState.Idle _ -> idleBanner(modelName.getValue(), disabledReason.getValue());
+            case RunState.Restored(var summary) -> summary.banner();
             case RunState.Running runningState ->
                     runningBanner(runningState, runViewModel.symmetrySaving());
             case RunState.Finished(var configuredModel, _, _) ->
@@ -151,13 +157,5 @@ public final class BannerViewModel {
                 .prefixTrace()
                 .map(it -> " after " + TextFormat.formatStepCount(it))
                 .orElse("");
-    }
-
-    private static Banner markOutdated(Banner runBanner) {
-        return new Banner(
-                Severity.NEUTRAL,
-                "Before your last changes: " + runBanner.headline(),
-                "Run again to update the result.",
-                runBanner.monospacedText());
     }
 }

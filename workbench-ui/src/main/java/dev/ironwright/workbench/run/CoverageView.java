@@ -68,6 +68,9 @@ final class CoverageView extends VBox {
     }
 
     private static List<CoverageRow> coverageRows(RunState runState) {
+        if (runState instanceof RunState.Restored(var summary)) {
+            return summary.coverage();
+        }
         return runState instanceof RunState.Finished(_, var report, _)
                 ? CoverageRow.rowsOf(report)
                 : List.of();

@@ -25,6 +25,9 @@ public sealed interface RunState {
             Optional<Progress.Snapshot> latestProgress)
             implements RunState {}
 
+    /// The stored result of an earlier session.
+    record Restored(SearchSummary summary) implements RunState {}
+
     /// The search threw an exception that the model did not cause.
     record Crashed(ConfiguredModel configuredModel, Throwable failure) implements RunState {}
 
@@ -43,7 +46,7 @@ public sealed interface RunState {
     /// Returns the subject of the current or last search.
     default Optional<ConfiguredModel> searchedModel() {
         return switch (this) {
-            case Idle _ -> Optional.empty();
+            case Idle _, Restored _ -> Optional.empty();
             case Running(var configuredModel, _, _) -> Optional.of(configuredModel);
             case Finished(var configuredModel, _, _) -> Optional.of(configuredModel);
             case Crashed(var configuredModel, _) -> Optional.of(configuredModel);

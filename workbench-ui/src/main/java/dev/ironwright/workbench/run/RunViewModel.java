@@ -141,6 +141,25 @@ public final class RunViewModel {
         }
     }
 
+    /// Shows a stored result in place of a search.
+    ///
+    /// @param isSourceEdited whether the model has changed since the result was stored
+    /// @param commandLine the command for the form's current settings
+    public void restore(SearchSummary summary, boolean isSourceEdited, String commandLine) {
+        assert !runState.get().isRunning();
+        sourceEdited = isSourceEdited;
+        optionsChanged = !summary.commandLine().equals(commandLine);
+        isResultOutdated.set(sourceEdited || optionsChanged);
+        searchHistory.restore(summary.samples());
+        runState.set(new RunState.Restored(summary));
+    }
+
+    /// Records that the model has been compiled from the inputs of the search again.
+    public void markSourceUnchanged() {
+        sourceEdited = false;
+        updateOutdated();
+    }
+
     /// Records that the source has been edited since the search.
     public void markOutdated() {
         sourceEdited = true;
@@ -151,13 +170,15 @@ public final class RunViewModel {
     /// run.
     public void onCommandLineChanged(String modelNameOrPath, String commandLine) {
         optionsChanged =
-                runState.get()
-                        .searchedModel()
-                        .filter(configuredModel ->
-                                configuredModel.modelNameOrPath().equals(modelNameOrPath))
-                        .filter(configuredModel ->
-                                !configuredModel.commandLine().equals(commandLine))
-                        .isPresent();
+                runState.get() instanceof RunState.Restored(var summary)
+                        ? !summary.commandLine().equals(commandLine)
+                        : runState.get()
+                                .searchedModel()
+                                .filter(configuredModel ->
+                                        configuredModel.modelNameOrPath().equals(modelNameOrPath))
+                                .filter(configuredModel ->
+                                        !configuredModel.commandLine().equals(commandLine))
+                                .isPresent();
         updateOutdated();
     }
 

@@ -51,6 +51,11 @@ public final class SearchHistory {
         samples.add(Sample.of(searchStatistics));
     }
 
+    void restore(List<Sample> storedSamples) {
+        clear();
+        samples.addAll(storedSamples);
+    }
+
     void clear() {
         samples.clear();
         minSpacingSeconds = 0;

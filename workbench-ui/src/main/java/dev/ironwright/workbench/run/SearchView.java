@@ -58,7 +58,11 @@ public final class SearchView extends VBox {
                     chart.showSamples(runViewModel.searchHistory().samples());
                     Panes.setShown(placeholder, runState instanceof RunState.Idle);
                     commandLine.set(
-                            runState.searchedModel().map(ConfiguredModel::commandLine).orElse(""));
+                            runState instanceof RunState.Restored(var summary)
+                                    ? summary.commandLine()
+                                    : runState.searchedModel()
+                                            .map(ConfiguredModel::commandLine)
+                                            .orElse(""));
                     if (chartCollapsed && runState.isRunning()) {
                         chartCollapsed = false;
                         Panes.setInitialDividers(bodySplit, 0.5);

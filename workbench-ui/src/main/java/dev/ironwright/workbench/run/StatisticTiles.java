@@ -26,6 +26,7 @@ public final class StatisticTiles {
                     formatStatistics(
                             Optional.of(report.census()),
                             latestProgress.map(Progress.Snapshot::memory));
+            case RunState.Restored(var summary) -> summary.statistics();
             case RunState.Idle _, RunState.Crashed _ ->
                     formatStatistics(Optional.empty(), Optional.empty());
         };

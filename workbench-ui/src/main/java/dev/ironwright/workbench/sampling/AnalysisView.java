@@ -2,6 +2,7 @@ package dev.ironwright.workbench.sampling;
 
 import dev.ironwright.workbench.claims.ReportLineView;
 import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.OutdatedStyle;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
@@ -45,7 +46,13 @@ public final class AnalysisView extends VBox {
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("tab-head");
         VBox.setVgrow(resultsNode, Priority.ALWAYS);
-        getChildren().addAll(header, createProgressRow(viewModel), resultsNode);
+        var outdatedLabel = new Label("This report predates your last changes.");
+        outdatedLabel.getStyleClass().add("outdated-note");
+        viewModel
+                .outdatedProperty()
+                .subscribe(isOutdated -> Panes.setShown(outdatedLabel, isOutdated));
+        OutdatedStyle.bind(this, viewModel.outdatedProperty());
+        getChildren().addAll(header, createProgressRow(viewModel), outdatedLabel, resultsNode);
     }
 
     /// Returns a pane with the lines of the latest report.

@@ -5,6 +5,8 @@ import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.binding.BooleanBinding;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
@@ -21,6 +23,8 @@ public final class AnalysisViewModel {
     private final BooleanBinding isBusy = progressMessage.isNotEmpty();
     private final ReadOnlyObjectWrapper<List<ReportLine>> reportLines =
             new ReadOnlyObjectWrapper<>(List.of());
+
+    private final ReadOnlyBooleanWrapper isOutdated = new ReadOnlyBooleanWrapper();
 
     public AnalysisViewModel(Threads threads) {
         analysisJob = new BackgroundJob<>(threads);
@@ -61,6 +65,7 @@ public final class AnalysisViewModel {
             return;
         }
         reportLines.set(List.of());
+        isOutdated.set(false);
         progressMessage.set(initialMessage);
         analysisJob.start(
                 analysisWork,
@@ -73,6 +78,15 @@ public final class AnalysisViewModel {
                                                 ReportLine.Style.BAD, errorMessage(failure)))));
     }
 
+    /// True if the model or its settings have changed since the analysis started.
+    public ReadOnlyBooleanProperty outdatedProperty() {
+        return isOutdated.getReadOnlyProperty();
+    }
+
+    void markOutdated() {
+        isOutdated.set(isBusy.get() || !reportLines.get().isEmpty());
+    }
+
     /// Asks the analysis to stop. It still delivers its partial report.
     public void cancel() {
         analysisJob.stopControl().stop();
@@ -81,6 +95,7 @@ public final class AnalysisViewModel {
     /// Discards the report and any running analysis.
     public void clear() {
         analysisJob.discardRun();
+        isOutdated.set(false);
         progressMessage.set("");
         reportLines.set(List.of());
     }

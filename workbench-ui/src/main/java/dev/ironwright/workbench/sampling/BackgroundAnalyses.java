@@ -18,12 +18,14 @@ import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.property.ReadOnlyListProperty;
 import javafx.beans.property.ReadOnlyListWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -42,6 +44,7 @@ public final class BackgroundAnalyses {
     private final CodeExportViewModel codeExport;
     private final AnalysisViewModel traceReduction;
     private final Threads threads;
+    private final Consumer<DisplayedTrace> counterexampleSink;
     private final BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink;
     private final ReadOnlyListWrapper<MutantTrial> mutantResults =
             new ReadOnlyListWrapper<>(FXCollections.observableArrayList());
@@ -49,8 +52,12 @@ public final class BackgroundAnalyses {
             new SimulationFormViewModel(() -> new SplittableRandom().nextLong(Integer.MAX_VALUE));
 
     /// @param evidenceSink receives the violations that an analysis finds in a model
+    /// @param counterexampleSink receives the counterexample of a simulation
     public BackgroundAnalyses(
-            Threads threads, BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink) {
+            Threads threads,
+            BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink,
+            Consumer<DisplayedTrace> counterexampleSink) {
+        this.counterexampleSink = counterexampleSink;
         this.evidenceSink = evidenceSink;
         this.threads = threads;
         sizeEstimation = new AnalysisViewModel(threads);
@@ -101,6 +108,13 @@ public final class BackgroundAnalyses {
         mutantResults.set(FXCollections.observableArrayList());
         codeExport.clear();
         traceReduction.clear();
+    }
+
+    /// Marks the reports as outdated, after a change to the model or its settings.
+    public void markOutdated() {
+        List.of(sizeEstimation, simulation, mutationTesting, codeExport.analysis(), traceReduction)
+                .forEach(AnalysisViewModel::markOutdated);
+        codeExport.dismissBanner();
     }
 
     /// Starts mutation testing.
@@ -204,7 +218,7 @@ public final class BackgroundAnalyses {
                             request.run(
                                     jobControl,
                                     progressText -> onProgress.accept(progressText.get()));
-                    reportViolation(configuredModel, simulationResult.verdict());
+                    reportViolation(simulatedModel, simulationResult.verdict());
                     var document =
                             new SimulationDocument(
                                     configuredModel.instance(),
@@ -216,6 +230,9 @@ public final class BackgroundAnalyses {
     }
 
     private void reportViolation(ConfiguredModel subject, Verdict verdict) {
+        DisplayedTrace.of(subject, verdict)
+                .ifPresent(trace ->
+                        threads.fxExecutor().execute(() -> counterexampleSink.accept(trace)));
         if (verdict instanceof Verdict.Violated violated) {
             threads.fxExecutor()
                     .execute(() ->

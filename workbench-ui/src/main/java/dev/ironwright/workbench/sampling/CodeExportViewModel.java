@@ -114,7 +114,9 @@ public final class CodeExportViewModel {
                     followUp.set(outcome.followUp());
                     evidenceSink.accept(
                             model.loadedModel(), it -> it.withViolationsOf(outcome.evidence()));
-                    banner.set(Optional.of(createBanner(model, outcome)));
+                    banner.set(
+                            Optional.of(createBanner(model, outcome))
+                                    .filter(_ -> !analysis.outdatedProperty().get()));
                     return ReportLine.of(model, outcome.document(), output.commandLine());
                 });
     }

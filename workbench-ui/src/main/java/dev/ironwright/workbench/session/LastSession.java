@@ -19,7 +19,7 @@ public record LastSession(Settings settings) {
     private static final String MODEL_KEY = "model";
     private static final String PAGE_KEY = "page";
 
-    /// The pages worth restoring. Search results do not survive a restart.
+    /// The pages worth restoring. The Model page also shows the stored verdict.
     private static final Set<Page> RESTORED_PAGES = Set.of(Page.EXPLORE, Page.CLAIMS, Page.CLUSTER);
 
     /// Reopens the last model and page, if the model still exists.

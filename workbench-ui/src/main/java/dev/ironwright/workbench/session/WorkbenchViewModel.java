@@ -21,9 +21,11 @@ import dev.ironwright.workbench.source.UnsavedEditBackups;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.state.PageBanner;
 import dev.ironwright.workbench.state.WindowState;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.binding.ObjectBinding;
 
+import java.util.List;
 import java.util.Optional;
 
 /// The root view model: the window's state, together with the actions that change it.
@@ -37,6 +39,7 @@ public final class WorkbenchViewModel extends WindowState {
     private final ClaimActions claimActions;
     private final RunActions runActions;
     private final CourseActions course;
+    private final ObjectBinding<List<DisplayedTrace>> bannerTraces;
     private final ObjectBinding<Optional<Banner>> pageBanner;
 
     public WorkbenchViewModel(
@@ -55,7 +58,9 @@ public final class WorkbenchViewModel extends WindowState {
         manualExploration = new ManualExploration(this, switcher, replayer);
         opener = new FileOpener(switcher, traceFiles, manualExploration);
         runActions = new RunActions(this, manualExploration);
-        pageBanner = new PageBanner(this).bannerBinding();
+        var banners = new PageBanner(this);
+        pageBanner = banners.bannerBinding();
+        bannerTraces = banners.tracesBinding(pageBanner);
         claimActions = new ClaimActions(this);
         course =
                 new CourseActions(
@@ -95,6 +100,11 @@ public final class WorkbenchViewModel extends WindowState {
     /// A page-specific banner that overrides the last search's verdict.
     public ObjectBinding<Optional<Banner>> pageBanner() {
         return pageBanner;
+    }
+
+    /// The traces of the result that the banner describes.
+    public ObjectBinding<List<DisplayedTrace>> bannerTraces() {
+        return bannerTraces;
     }
 
     public SaveActions saveActions() {

@@ -21,7 +21,7 @@ record DiagramBinder(ExecutionDiagrams diagrams) {
                                 when subject.prefixTrace().isEmpty() ->
                                 stateMachineDiagram.showMachines(
                                         subject.modelNameOrPath(), Optional.of(report));
-                        case RunState.Idle _ ->
+                        case RunState.Idle _, RunState.Restored _ ->
                                 stateMachineDiagram.showMachines("", Optional.empty());
                         case RunState.Finished _, RunState.Running _, RunState.Crashed _ -> {}
                     }

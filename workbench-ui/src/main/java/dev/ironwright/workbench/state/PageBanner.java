@@ -1,10 +1,9 @@
 package dev.ironwright.workbench.state;
 
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.invariants.report.VerdictSentence;
-import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.workbench.claims.ClaimsBanner;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
+import dev.ironwright.workbench.results.SearchResults;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.RunViewModel;
@@ -23,6 +22,8 @@ import java.util.Optional;
 public final class PageBanner {
 
     private final ObservableValue<Page> currentPage;
+    private final WindowState workbench;
+    private final ObservableValue<Optional<DisplayedTrace>> claimsTrace;
     private final RunViewModel searchRun;
     private final TraceViewModel trace;
     private final ClaimsPageViewModel claimsPage;
@@ -32,6 +33,8 @@ public final class PageBanner {
     private final ObservableValue<Optional<Banner>> claimsBanner;
 
     public PageBanner(WindowState workbench) {
+        this.workbench = workbench;
+        claimsTrace = workbench.claims().currentTraceProperty();
         currentPage = workbench.pageProperty();
         searchRun = workbench.searchRun();
         trace = workbench.trace();
@@ -54,6 +57,9 @@ public final class PageBanner {
                 claimsBanner,
                 exportBanner,
                 isModelOpening,
+                workbench.source().compilationStateProperty(),
+                workbench.source().hasUnsavedChangesProperty(),
+                workbench.counterexamples().entriesProperty(),
                 modelName);
     }
 
@@ -74,7 +80,7 @@ public final class PageBanner {
                     trace.displayedTraceProperty()
                             .get()
                             .filter(this::isFromOtherRun)
-                            .map(PageBanner::traceBanner);
+                            .map(this::markedTraceBanner);
             case CLAIMS -> claimsBanner.getValue();
             case SEARCH -> exportBanner.getValue();
             case START, MODEL, EXPLORE, CLUSTER -> Optional.empty();
@@ -83,35 +89,68 @@ public final class PageBanner {
 
     /// Replaces the banner of a search whose verdict would overstate what is known.
     private Optional<Banner> qualifiedSearchBanner() {
-        if (!(searchRun.stateProperty().get()
-                        instanceof RunState.Finished(var subject, var report, var _))
+        if (!(searchRun.stateProperty().get() instanceof RunState.Finished(var subject, _, _))
                 || searchRun.resultOutdatedProperty().get()
                 || subject.prefixTrace().isPresent()) {
             return Optional.empty();
         }
-        var verdict = new VerdictSentence(report).headline();
-        var qualified = claimsPage.evidenceProperty().get().qualify(verdict, subject.instance());
-        return searchRun
-                .lastReportProperty()
-                .get()
-                .filter(_ -> !qualified.equals(verdict))
-                .map(subject::summaryOf)
-                .map(summary ->
-                        Banner.of(
-                                subject.name(),
-                                new ReportDocument(
-                                        summary.body(), summary.warnings(), List.of(qualified))));
+        var report = searchRun.lastReportProperty().get().orElseThrow();
+        return SearchResults.qualifiedBanner(subject, report, claimsPage.evidenceProperty().get());
     }
 
-    /// Returns true if the trace belongs to a different model or configuration than the most
-    /// recent search.
+    /// Returns the traces of the result that the current page's banner describes.
+    public ObjectBinding<List<DisplayedTrace>> tracesBinding(ObservableValue<?> banner) {
+        return Bindings.createObjectBinding(
+                this::describedTraces,
+                banner,
+                currentPage,
+                workbench.searchResults().tracesProperty(),
+                claimsTrace);
+    }
+
+    private List<DisplayedTrace> describedTraces() {
+        var searchTraces = workbench.searchResults().tracesProperty().get();
+        var claimsTraces = claimsTrace.getValue().stream().toList();
+        if (computeBanner().isEmpty()) {
+            return qualifiedSearchBanner().isEmpty() ? searchTraces : List.of();
+        }
+        var export = workbench.analyses().codeExport().followUpProperty().get();
+        return switch (currentPage.getValue()) {
+            case CLAIMS -> claimsTraces;
+            case SEARCH -> export.counterexample().stream().toList();
+            case START, MODEL, TRACE, EXPLORE, CLUSTER -> List.of();
+        };
+    }
+
+    private Banner markedTraceBanner(DisplayedTrace displayedTrace) {
+        var banner = traceBanner(displayedTrace);
+        boolean isOfOutdatedSearch =
+                searchRun.resultOutdatedProperty().get()
+                        && workbench
+                                .searchResults()
+                                .tracesProperty()
+                                .get()
+                                .contains(displayedTrace);
+        if (!isOfOutdatedSearch && !workbench.isOutdated(displayedTrace.configuredModel())) {
+            return banner;
+        }
+        return banner.outdated(
+                workbench.counterexamples().entriesProperty().get().stream()
+                        .filter(entry -> entry.trace().equals(Optional.of(displayedTrace)))
+                        .map(entry -> "In the saved model: " + entry.replay().message())
+                        .findFirst()
+                        .orElse(banner.detailText()));
+    }
+
+    /// Returns true unless the trace is one of those that this session's latest search found.
     private boolean isFromOtherRun(DisplayedTrace displayedTrace) {
-        return searchRun
-                .stateProperty()
-                .get()
-                .searchedModel()
-                .filter(displayedTrace.configuredModel()::equals)
-                .isEmpty();
+        return !workbench.searchResults().tracesProperty().get().contains(displayedTrace)
+                || searchRun
+                        .stateProperty()
+                        .get()
+                        .searchedModel()
+                        .filter(displayedTrace.configuredModel()::equals)
+                        .isEmpty();
     }
 
     private static Banner traceBanner(DisplayedTrace displayedTrace) {
@@ -148,6 +187,6 @@ public final class PageBanner {
     }
 
     private static String afterStepsSuffix(int stepCount) {
-        return " after " + stepCount + (stepCount == 1 ? " step" : " steps");
+        return stepCount == 0 ? "" : " after " + stepCount + (stepCount == 1 ? " step" : " steps");
     }
 }

@@ -1,9 +1,11 @@
 package dev.ironwright.workbench.state;
 
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.workbench.bounds.SearchFormViewModel;
+import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.cluster.ClusterViewModel;
 import dev.ironwright.workbench.explore.ExploreViewModel;
@@ -12,6 +14,8 @@ import dev.ironwright.workbench.library.LibraryViewModel;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
 import dev.ironwright.workbench.questions.ConfirmationViewModel;
+import dev.ironwright.workbench.results.CounterexamplesViewModel;
+import dev.ironwright.workbench.results.SearchResults;
 import dev.ironwright.workbench.results.store.ResultStore;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.RunState;
@@ -31,7 +35,9 @@ import javafx.beans.binding.StringBinding;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Owns each page's view model, and passes loaded models and results to them.
@@ -55,6 +61,10 @@ public class WindowState {
     private final ExportWriter fileOutputs;
     private final RunReadiness readiness;
     private final BackgroundAnalyses analyses;
+    private final CounterexamplesViewModel counterexamples;
+    private final SearchResults searchResults;
+    private Optional<Loaded> lastCompiled = Optional.empty();
+    private boolean mayLeaveEditor;
 
     protected WindowState(
             BackendServices services,
@@ -84,14 +94,19 @@ public class WindowState {
         form = new SearchFormViewModel(source.modelNameOrPathProperty(), settings);
         readiness = new RunReadiness(source, form, searchRun, explore);
         runDisabledReason = readiness.bindRunDisabledReason();
-        analyses = new BackgroundAnalyses(threads, claims::addEvidence);
+        counterexamples = new CounterexamplesViewModel(source, store, threads);
+        searchResults = new SearchResults(searchRun, source, form.commandLine(), store, threads);
+        analyses = new BackgroundAnalyses(threads, claims::addEvidence, counterexamples::keep);
     }
 
     /// Connects the view models. Call this once, after construction.
     protected final void subscribeToChanges() {
         source.compilationStateProperty().subscribe(this::onModelStateChanged);
         source.hasUnsavedChangesProperty().subscribe(this::onDirtyChanged);
-        source.setOnInputsChanged(searchRun::markOutdated);
+        source.setOnInputsChanged(this::markResultsOutdated);
+        claims.evidenceProperty().subscribe(searchResults::applyEvidence);
+        claims.rowsProperty().subscribe(this::keepCounterexamples);
+        currentPage.subscribe(_ -> setMayLeaveEditor(false));
         Runnable updateEdited =
                 () ->
                         claims.setSourceEdited(
@@ -109,7 +124,7 @@ public class WindowState {
                 .subscribe(command -> {
                     searchRun.onCommandLineChanged(source.modelNameOrPathProperty().get(), command);
                     claims.markOutdated();
-                    analyses.codeExport().dismissBanner();
+                    analyses.markOutdated();
                 });
     }
 
@@ -153,8 +168,32 @@ public class WindowState {
         return cluster;
     }
 
-    /// Switches to the Trace page and shows only this trace.
+    public CounterexamplesViewModel counterexamples() {
+        return counterexamples;
+    }
+
+    public SearchResults searchResults() {
+        return searchResults;
+    }
+
+    /// Sets whether the search's counterexample may replace the Model page. It must not once the
+    /// user has resumed working there, because keys would go to the wrong page.
+    public void setMayLeaveEditor(boolean isAllowed) {
+        mayLeaveEditor = isAllowed;
+    }
+
+    /// Records that the model's text or inputs differ from those of the search and the analyses.
+    public void markResultsOutdated() {
+        searchRun.markOutdated();
+        analyses.markOutdated();
+    }
+
+    /// Switches to the Trace page and shows only this trace. A counterexample that a proof or
+    /// another check on the Claims page has found is also kept.
     public void openTrace(DisplayedTrace displayedTrace) {
+        if (currentPage.get() == Page.CLAIMS) {
+            counterexamples.keep(displayedTrace);
+        }
         trace.showTraces(List.of(displayedTrace));
         currentPage.set(Page.TRACE);
     }
@@ -201,6 +240,9 @@ public class WindowState {
         form.saveInputBeforeSwitch();
         claims.clear();
         analyses.clear();
+        counterexamples.clear();
+        searchResults.clear();
+        mayLeaveEditor = false;
         searchRun.clearResult();
         if (!searchRun.isRunning().get()) {
             trace.clear();
@@ -248,6 +290,10 @@ public class WindowState {
                 analyses.codeExport().dismissBanner();
                 form.showModel(model);
                 claims.showClaims(model);
+                if (!lastCompiled.equals(Optional.of(model))) {
+                    lastCompiled = Optional.of(model);
+                    onNewVersion(model);
+                }
             }
             case CompilationState.NoModel _, CompilationState.LoadFailed _ ->
                     form.clearUnlessFilled();
@@ -255,10 +301,46 @@ public class WindowState {
         }
     }
 
+    private void onNewVersion(Loaded model) {
+        var searched = searchRun.stateProperty().get().searchedModel();
+        if (searched.isEmpty()) {
+            if (!explore.bugHuntModeProperty().get()) {
+                searchResults.restore(model, this::onResultRestored);
+            }
+        } else if (isOutdated(searched.get())) {
+            searchRun.markOutdated();
+        } else if (searchResults.isCompiledVersion(searched.get().loadedModel())) {
+            searchRun.markSourceUnchanged();
+        }
+    }
+
+    private void onResultRestored() {
+        searchResults.applyEvidence(claims.evidenceProperty().get());
+        if (trace.displayedTraceProperty().get().isEmpty()) {
+            trace.showTraces(searchResults.tracesProperty().get());
+        }
+    }
+
+    /// Returns true if the editor has a different version of this model.
+    public boolean isOutdated(ConfiguredModel subject) {
+        return ModelPaths.isSameModel(
+                        subject.modelNameOrPath(), source.modelNameOrPathProperty().get())
+                && !source.openingProperty().get()
+                && (source.hasUnsavedChangesProperty().get()
+                        || !searchResults.isCompiledVersion(subject.loadedModel()));
+    }
+
+    private void keepCounterexamples(List<ClaimRow> rows) {
+        for (var row : rows) {
+            row.finding()
+                    .evidence()
+                    .ifPresent(it -> counterexamples.keepAll(it.subject(), it.livenessReport()));
+        }
+    }
+
     private void onDirtyChanged(boolean isDirty) {
         if (isDirty) {
-            searchRun.markOutdated();
-            analyses.codeExport().dismissBanner();
+            markResultsOutdated();
             claims.markOutdated();
         }
     }
@@ -266,28 +348,43 @@ public class WindowState {
     private void onRunStateChanged(RunState state) {
         if (state.isRunning()) {
             analyses.codeExport().dismissBanner();
+            searchResults.clear();
+        } else if (state instanceof RunState.Finished search) {
+            onSearchFinished(search);
         }
-        if (!(state instanceof RunState.Finished(var subject, var report, _))) {
-            return;
-        }
+    }
+
+    private void onSearchFinished(RunState.Finished search) {
+        var subject = search.configuredModel();
+        var result = searchRun.lastReportProperty().get().orElseThrow();
+        var verdict = search.report().verdict();
         if (subject.prefixTrace().isEmpty()) {
-            searchRun
-                    .lastReportProperty()
+            claims.applyResult(subject, result);
+        }
+        boolean isCurrent = searchResults.isCompiledVersion(subject.loadedModel());
+        searchResults.add(
+                search, result, isCurrent ? claims.evidenceProperty().get() : ClaimEvidence.NONE);
+        counterexamples.keepAll(subject, result);
+        var traces = new ArrayList<>(searchResults.tracesProperty().get());
+        boolean hasCounterexample = verdict.counterexample().isPresent();
+        if (!hasCounterexample && !explore.bugHuntModeProperty().get()) {
+            counterexamples
+                    .entriesProperty()
                     .get()
-                    .ifPresent(hasCounterexample -> claims.applyResult(subject, hasCounterexample));
+                    .forEach(it -> it.trace().ifPresent(traces::add));
         }
-        searchRun
-                .lastReportProperty()
-                .get()
-                .ifPresent(it -> trace.showTraces(DisplayedTrace.of(subject, it)));
-        if (report.verdict() instanceof Verdict.Failed(var error, _)) {
+        trace.showTraces(traces);
+        if (verdict instanceof Verdict.Failed(var error, _)) {
             source.markError(subject.loadedModel(), error);
+        } else if (isCurrent) {
+            counterexamples.resumeAfterHang();
         }
-        var hasCounterexample = report.verdict().counterexample().isPresent();
-        if (hasCounterexample && currentPage.get() == Page.SEARCH) {
+        boolean isUserWaiting =
+                currentPage.get() == Page.SEARCH
+                        || mayLeaveEditor && !searchRun.resultOutdatedProperty().get();
+        if (isUserWaiting && hasCounterexample) {
             currentPage.set(Page.TRACE);
-        }
-        if (report.verdict() instanceof Verdict.Failed && !hasCounterexample) {
+        } else if (isUserWaiting && verdict instanceof Verdict.Failed) {
             currentPage.set(Page.MODEL);
         }
     }

@@ -78,7 +78,7 @@ class WorkbenchViewModelTest {
     void violationSwitchesToTheTracePage() {
         open("lock");
         window.startSearch();
-        assertEquals(Page.SEARCH, window.pageProperty().get());
+        assertEquals(Page.MODEL, window.pageProperty().get());
         assertTrue(window.searchRun().isRunning().get());
         settle();
         assertEquals(Page.TRACE, window.pageProperty().get());
@@ -98,9 +98,13 @@ class WorkbenchViewModelTest {
     }
 
     @Test
-    void windowStaysOnTheSearchPageWhenNoViolationIsFound() {
+    void passingSearchStaysInTheEditorAndOtherwiseShowsTheSearchPage() {
         report = Relays.report(new Verdict.Holds());
         open("lock");
+        window.startSearch();
+        settle();
+        assertEquals(Page.MODEL, window.pageProperty().get());
+        window.pageProperty().set(Page.CLAIMS);
         window.startSearch();
         settle();
         assertEquals(Page.SEARCH, window.pageProperty().get());

@@ -22,6 +22,7 @@ class SymbolicWindowTest {
             window.open("paxos-proof");
             var options = window.model().form().options().strategy();
             Fx.run(() -> options.orderProperty().set(Order.SYMBOLIC));
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
             window.press(KeyCode.F5);
             var finished =
                     (RunState.Finished)

@@ -117,6 +117,7 @@ class WindowTest {
                     window.model().form().bounds().fieldsProperty().get().stream()
                             .filter(field -> field.name().equals("resourceManagers"))
                             .forEach(field -> field.textProperty().set("9")));
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
             window.press(KeyCode.F5);
             window.await(
                     window.model().searchRun().stateProperty(),

@@ -1,0 +1,20 @@
+package dev.ironwright.workbench.controls;
+
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+
+/// Replaces the success colour with grey throughout a view whose results are outdated.
+public final class OutdatedStyle {
+    private static final String STYLE_CLASS = "outdated";
+
+    private OutdatedStyle() {}
+
+    public static void bind(Node view, ObservableValue<Boolean> outdated) {
+        outdated.subscribe(isOutdated -> {
+            view.getStyleClass().remove(STYLE_CLASS);
+            if (isOutdated) {
+                view.getStyleClass().add(STYLE_CLASS);
+            }
+        });
+    }
+}
