@@ -75,7 +75,8 @@ public final class InspectionViewModel {
             watchedPath = pathNodes;
             watchList.evaluateAll(
                     currentSession.configuredModel().loadedModel(),
-                    pathNodes.stream().map(ExplorationNode::state).toList());
+                    currentSession.exploredModel().instance(pathNodes.getLast().isOutOfBounds()),
+                    pathNodes.getLast().traceFromRoot());
         }
         compareWith(comparedNode.get().filter(currentSession.tree().allNodes()::contains));
         showCodeOfCurrentStep();

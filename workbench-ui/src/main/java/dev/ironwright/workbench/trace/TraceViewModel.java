@@ -371,7 +371,10 @@ public final class TraceViewModel extends AbstractTraceSelection {
                 trace.states());
 
         chainsViewModel.showTrace(instance, trace.states(), selectedStateIndex.get());
-        watchList.evaluateAll(shownTrace.get().configuredModel().loadedModel(), trace.states());
+        watchList.evaluateAll(
+                shownTrace.get().configuredModel().loadedModel(),
+                shownTrace.get().configuredModel().instance(),
+                trace);
         showDiagram(shownTrace.get(), shownTrace.get().draftDiagram());
         collapsedRuns.set(stepFolding.collapsedRuns());
         refreshSelectedState();

@@ -1,15 +1,16 @@
 package dev.ironwright.workbench.trace.model;
 
-import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Trace;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
@@ -21,8 +22,9 @@ public final class WatchList {
             new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<String>> selectedExpression =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private Optional<Loaded> currentModel = Optional.empty();
-    private List<GlobalState> states = List.of();
+    private Optional<WatchedTrace> watchedTrace = Optional.empty();
+
+    private record WatchedTrace(WatchEvaluator evaluator, Instance instance, Trace trace) {}
 
     public WatchList(Threads threads) {
         this.threads = threads;
@@ -94,10 +96,29 @@ public final class WatchList {
         }
     }
 
-    /// Evaluates all expressions in these states, in the background.
-    public void evaluateAll(Loaded loadedModel, List<GlobalState> traceStates) {
-        currentModel = Optional.of(loadedModel);
-        states = traceStates;
+    /// Replaces an expression in its position. A blank replacement removes it.
+    public void replace(String expression, String replacement) {
+        var newExpression = replacement.strip();
+        if (newExpression.equals(expression)) {
+            return;
+        }
+        if (newExpression.isEmpty() || isWatched(newExpression) || !isWatched(expression)) {
+            remove(expression);
+        } else {
+            store(expression, WatchedExpression.unevaluated(newExpression));
+            evaluate(newExpression);
+        }
+        add(newExpression);
+    }
+
+    /// Evaluates all expressions along a trace, in the background.
+    public void evaluateAll(Loaded loadedModel, Instance instance, Trace trace) {
+        var evaluator =
+                watchedTrace
+                        .map(WatchedTrace::evaluator)
+                        .filter(it -> it.isFor(loadedModel))
+                        .orElseGet(() -> new WatchEvaluator(loadedModel));
+        watchedTrace = Optional.of(new WatchedTrace(evaluator, instance, trace));
         watches.set(
                 watches.get().stream()
                         .map(it -> WatchedExpression.unevaluated(it.expression()))
@@ -108,40 +129,33 @@ public final class WatchList {
     /// Finds the step, up to `stepIndex`, that gave an expression its value there. Passes 0 if
     /// the value has never changed.
     public void findLastChange(String expression, int stepIndex, IntConsumer onFound) {
-        var traceStates = states;
-        currentModel.ifPresent(loadedModel ->
+        evaluate(
+                expression,
+                watch -> onFound.accept(watch.lastChangeBefore(stepIndex + 1).orElse(0)));
+    }
+
+    private void evaluate(String expression) {
+        evaluate(expression, watch -> store(expression, watch));
+    }
+
+    /// Discards the result if another trace is opened meanwhile.
+    @SuppressWarnings("ReferenceEquality")
+    private void evaluate(String expression, Consumer<WatchedExpression> onEvaluated) {
+        watchedTrace.ifPresent(it ->
                 threads.submit(
-                        () -> WatchedExpression.evaluate(expression, loadedModel, traceStates),
-                        evaluatedWatch -> {
-                            if (traceStates.equals(states)) {
-                                onFound.accept(
-                                        evaluatedWatch.lastChangeBefore(stepIndex + 1).orElse(0));
+                        () -> it.evaluator.evaluate(expression, it.instance, it.trace),
+                        watch -> {
+                            if (watchedTrace.orElseThrow() == it) {
+                                onEvaluated.accept(watch);
                             }
                         }));
     }
 
-    private void evaluate(String expression) {
-        var traceStates = states;
-        currentModel
-                .filter(_ -> !traceStates.isEmpty())
-                .ifPresent(loadedModel ->
-                        threads.submit(
-                                () ->
-                                        WatchedExpression.evaluate(
-                                                expression, loadedModel, traceStates),
-                                evaluatedWatch -> storeResult(evaluatedWatch, traceStates)));
-    }
-
-    /// Stores the computed values of a watch expression. Discards them if the watch was
-    /// removed or another trace was opened meanwhile.
-    @SuppressWarnings("ReferenceEquality")
-    private void storeResult(WatchedExpression evaluatedWatch, List<GlobalState> traceStates) {
-        if (traceStates == states && isWatched(evaluatedWatch.expression())) {
-            var updatedWatches = new ArrayList<>(watches.get());
-            updatedWatches.replaceAll(it ->
-                    it.expression().equals(evaluatedWatch.expression()) ? evaluatedWatch : it);
-            watches.set(List.copyOf(updatedWatches));
-        }
+    private void store(String expression, WatchedExpression watch) {
+        watches.set(
+                watches.get().stream()
+                        .map(it -> it.expression().equals(expression) ? watch : it)
+                        .toList());
     }
 
     /// The values after a step, such as `server0.part  LEADER`.
