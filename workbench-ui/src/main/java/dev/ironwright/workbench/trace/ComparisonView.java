@@ -16,6 +16,8 @@ import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
+import java.util.stream.Collectors;
+
 /// Shows the second trace of a comparison as a sequence diagram, with a link to the first
 /// difference.
 final class ComparisonView extends VBox {
@@ -60,7 +62,7 @@ final class ComparisonView extends VBox {
                         Buttons.iconButton(Feather.X, "Close the comparison", comparison::clear));
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
-        getChildren().addAll(header, diagram);
+        getChildren().addAll(header, diagram, createRenamingLabel(comparison));
         comparison
                 .comparedTraceProperty()
                 .subscribe(newValue ->
@@ -78,6 +80,23 @@ final class ComparisonView extends VBox {
                     divergenceLink.setDisable(divergenceStep > maxStepIndex);
                     Panes.setShown(divergenceLink, divergenceStep >= 0);
                 });
+    }
+
+    private static Label createRenamingLabel(ComparisonViewModel comparison) {
+        var label = new Label();
+        label.setId("renamed-hosts");
+        label.setWrapText(true);
+        label.setMinHeight(USE_PREF_SIZE);
+        comparison
+                .renamedHostsProperty()
+                .subscribe(names -> {
+                    label.setText(
+                            names.entrySet().stream()
+                                    .map(it -> it.getKey() + " as " + it.getValue())
+                                    .collect(Collectors.joining(", ", "Compared with ", "")));
+                    Panes.setShown(label, !names.isEmpty());
+                });
+        return label;
     }
 
     private int lastStepIndex() {

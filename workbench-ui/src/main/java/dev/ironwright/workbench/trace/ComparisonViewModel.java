@@ -15,6 +15,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 
@@ -24,6 +25,8 @@ final class ComparisonViewModel extends AbstractTraceSelection {
     private final BackgroundJob<Void> divergenceJob;
     private final BackgroundJob<Void> diagramJob;
     private final IntConsumer onStepSelected;
+    private final ReadOnlyObjectWrapper<Map<String, String>> renamedHosts =
+            new ReadOnlyObjectWrapper<>(Map.of());
     private final ReadOnlyObjectWrapper<Optional<DisplayedTrace>> comparedTrace =
             new ReadOnlyObjectWrapper<>(Optional.empty());
 
@@ -38,6 +41,11 @@ final class ComparisonViewModel extends AbstractTraceSelection {
         return comparedTrace.getReadOnlyProperty();
     }
 
+    /// For each exchanged host of the second trace, its name in the first one.
+    ReadOnlyObjectProperty<Map<String, String>> renamedHostsProperty() {
+        return renamedHosts.getReadOnlyProperty();
+    }
+
     /// Shows a second trace, and finds its first difference from the primary one.
     void showComparison(DisplayedTrace otherTrace, DisplayedTrace primaryTrace) {
         clear();
@@ -48,9 +56,11 @@ final class ComparisonViewModel extends AbstractTraceSelection {
         sequenceDiagram.set(otherTrace.draftDiagram());
         comparedTrace.set(Optional.of(otherTrace));
         divergenceJob.start(
-                () -> TraceDivergence.firstDifferingIndex(primaryTrace, otherTrace),
-                divergenceIndex ->
-                        divergenceStepIndex.set(divergenceIndex.orElse(Integer.MAX_VALUE)));
+                () -> TraceDivergence.between(primaryTrace, otherTrace),
+                divergence -> {
+                    renamedHosts.set(divergence.renamedHosts());
+                    divergenceStepIndex.set(divergence.firstIndex().orElse(Integer.MAX_VALUE));
+                });
         diagramJob.start(otherTrace::sequenceDiagram, sequenceDiagram::set);
     }
 
@@ -60,6 +70,7 @@ final class ComparisonViewModel extends AbstractTraceSelection {
         diagramJob.discardRun();
         comparedTrace.set(Optional.empty());
         divergenceStepIndex.set(-1);
+        renamedHosts.set(Map.of());
         collapsedRuns.set(List.of());
         stepRows.set(List.of());
         sequenceDiagram.set(SequenceDiagram.EMPTY);

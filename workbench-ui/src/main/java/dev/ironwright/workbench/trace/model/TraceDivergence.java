@@ -1,65 +1,102 @@
 package dev.ironwright.workbench.trace.model;
 
+import com.google.common.collect.Maps;
+
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.explorer.Step;
+import dev.ironwright.invariants.report.TraceEvent;
+import dev.ironwright.invariants.report.ValueTree;
+import dev.ironwright.invariants.report.ValueTrees;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Records;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/// Finds the first difference between two traces. They may come from different model versions,
-/// so values are compared as text, and only in fields that both versions have.
-public final class TraceDivergence {
-
-    private final Map<String, Object> previousLeftStates = new HashMap<>();
-    private final Map<String, Object> previousRightStates = new HashMap<>();
-
-    private TraceDivergence() {}
-
-    /// Returns the index of the first step or state that differs, or empty if the traces are
-    /// equal.
-    public static OptionalInt firstDifferingIndex(
-            DisplayedTrace leftTrace, DisplayedTrace rightTrace) {
-        var leftSteps =
-                StepRow.rowsOf(
-                        leftTrace.trace(),
-                        leftTrace.configuredModel().instance(),
-                        Optional.empty());
-        var rightSteps =
-                StepRow.rowsOf(
-                        rightTrace.trace(),
-                        rightTrace.configuredModel().instance(),
-                        Optional.empty());
-        var leftStates = leftTrace.trace().states();
-        var rightStates = rightTrace.trace().states();
-        var divergence = new TraceDivergence();
-        int commonLength = Math.min(leftSteps.size(), rightSteps.size());
-        for (int i = 0; i < commonLength; i++) {
-            if (!leftSteps.get(i).equals(rightSteps.get(i))
-                    || divergence.statesDiffer(leftStates.get(i), rightStates.get(i))) {
-                return OptionalInt.of(i);
+/// The first difference between two traces. They may come from different model versions, so
+/// values are compared by structure, and states only in the fields that both versions have.
+/// Hosts of one role may be exchanged, if the traces then agree for longer.
+///
+/// @param firstIndex the index of the first step or state that differs, if there is one
+/// @param renamedHosts for each exchanged host of the right trace, its name in the left one
+public record TraceDivergence(OptionalInt firstIndex, Map<String, String> renamedHosts) {
+    public static TraceDivergence between(DisplayedTrace left, DisplayedTrace right) {
+        var best = compare(left, right, new HostRenaming(Map.of()));
+        for (var renaming : HostRenaming.candidates(left, right)) {
+            var candidate = compare(left, right, renaming);
+            if (candidate.firstIndex.orElse(Integer.MAX_VALUE)
+                    > best.firstIndex.orElse(Integer.MAX_VALUE)) {
+                best = candidate;
             }
         }
-        return leftSteps.size() == rightSteps.size()
-                ? OptionalInt.empty()
-                : OptionalInt.of(commonLength);
+        return best;
     }
 
-    private boolean statesDiffer(GlobalState leftState, GlobalState rightState) {
-        var leftValues = statesByOwner(leftState);
-        var rightValues = statesByOwner(rightState);
-        return !leftValues.keySet().equals(rightValues.keySet())
-                || leftValues.entrySet().stream()
-                        .anyMatch(ownerEntry ->
-                                statesDiffer(
-                                        ownerEntry.getKey(),
-                                        ownerEntry.getValue(),
-                                        Objects.requireNonNull(
-                                                rightValues.get(ownerEntry.getKey()))));
+    private static TraceDivergence compare(
+            DisplayedTrace left, DisplayedTrace right, HostRenaming renaming) {
+        var leftStates = left.trace().states();
+        var rightStates = right.trace().states();
+        int commonLength = Math.min(leftStates.size(), rightStates.size());
+        var matchedStates = new HashMap<String, List<Object>>();
+        int i = 0;
+        while (i < commonLength
+                && (i == 0 || stepTree(left, i).equals(renaming.apply(stepTree(right, i))))
+                && statesMatch(leftStates.get(i), rightStates.get(i), renaming, matchedStates)) {
+            i++;
+        }
+        boolean areEqual = i == leftStates.size() && i == rightStates.size();
+        return new TraceDivergence(
+                areEqual ? OptionalInt.empty() : OptionalInt.of(i), renaming.newNames());
+    }
+
+    /// Returns the step that leads to a state, independently of the order of its packets.
+    static ValueTree stepTree(DisplayedTrace trace, int stateIndex) {
+        var step = trace.trace().transitions().get(stateIndex - 1).step();
+        if (!(TraceEvent.of(step, trace.configuredModel().instance())
+                instanceof TraceEvent.ActionStep action)) {
+            return ValueTrees.of(step);
+        }
+        var sent = step instanceof Step.Taken taken ? taken.sent() : List.<Packet<?>>of();
+        return new ValueTree.Variant(
+                action.actionName(),
+                new ValueTree.Tuple(
+                        List.of(
+                                ValueTrees.of(action.hostName()),
+                                new ValueTree.RecordFields(action.parameters(), Optional.empty()),
+                                new ValueTree.Sequence(action.receivedPacket().stream().toList()),
+                                ValueTrees.of(
+                                        sent.stream()
+                                                .collect(
+                                                        Collectors.groupingBy(
+                                                                it -> it,
+                                                                Collectors.counting()))))));
+    }
+
+    /// @param matchedStates the latest pair of each owner, which is not compared again
+    private static boolean statesMatch(
+            GlobalState left,
+            GlobalState right,
+            HostRenaming renaming,
+            Map<String, List<Object>> matchedStates) {
+        var leftValues = statesByOwner(left);
+        var rightValues = statesByOwner(right);
+        if (!leftValues.keySet().equals(rightValues.keySet())) {
+            return false;
+        }
+        for (var owner : rightValues.entrySet()) {
+            var leftValue = Objects.requireNonNull(leftValues.get(renaming.apply(owner.getKey())));
+            var pair = List.of(leftValue, owner.getValue());
+            if (!pair.equals(matchedStates.put(owner.getKey(), pair))
+                    && !equalInCommonFields(leftValue, owner.getValue(), renaming)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static Map<String, Object> statesByOwner(GlobalState state) {
@@ -69,34 +106,21 @@ public final class TraceDivergence {
         return statesByOwner;
     }
 
-    /// Returns true if the state of `ownerName`, a host or the shared state, differs between
-    /// the two compared traces at the current step. If neither value has changed since the
-    /// previous step, returns false without comparing them again.
-    private boolean statesDiffer(String ownerName, Object leftValue, Object rightValue) {
-        var previousLeftValue = previousLeftStates.put(ownerName, leftValue);
-        var previousRightValue = previousRightStates.put(ownerName, rightValue);
-        return !(leftValue.equals(previousLeftValue) && rightValue.equals(previousRightValue))
-                && !leftValue.equals(rightValue)
-                && !equalInCommonFields(leftValue, rightValue);
+    private static boolean equalInCommonFields(Object left, Object right, HostRenaming renaming) {
+        if (!(left instanceof Record && right instanceof Record)
+                || !left.getClass().getSimpleName().equals(right.getClass().getSimpleName())) {
+            return ValueTrees.of(left).equals(renaming.apply(ValueTrees.of(right)));
+        }
+        var rightFields = fieldsOf(right);
+        rightFields.replaceAll((_, value) -> renaming.apply(value));
+        return Maps.difference(fieldsOf(left), rightFields).entriesDiffering().isEmpty();
     }
 
-    private static boolean equalInCommonFields(Object leftValue, Object rightValue) {
-        if (!(leftValue instanceof Record leftRecord && rightValue instanceof Record rightRecord)) {
-            return ValueText.of(leftValue).equals(ValueText.of(rightValue));
+    private static Map<String, ValueTree> fieldsOf(Object record) {
+        var fields = new HashMap<String, ValueTree>();
+        for (var component : Records.components(record.getClass())) {
+            fields.put(component.getName(), ValueTrees.of(Records.get(component, record)));
         }
-        var rightComponentsByName =
-                Records.components(rightRecord.getClass()).stream()
-                        .collect(Collectors.toMap(it -> it.getName(), it -> it));
-        return Records.components(leftRecord.getClass()).stream()
-                .filter(it -> rightComponentsByName.containsKey(it.getName()))
-                .allMatch(it ->
-                        ValueText.of(Records.get(it, leftRecord))
-                                .equals(
-                                        ValueText.of(
-                                                Records.get(
-                                                        Objects.requireNonNull(
-                                                                rightComponentsByName.get(
-                                                                        it.getName())),
-                                                        rightRecord))));
+        return fields;
     }
 }
