@@ -44,6 +44,19 @@ class InjectedFaultsTest {
                     new ExportWriter(executors.threads(), new ConfirmationViewModel()));
 
     @Test
+    void heartbeatThatChangesNothingIsNotRefused() {
+        begin("raft");
+        run(() -> explore.playback().fireTimeout(SERVER0));
+        run(explore.playback()::runUntilQuiescent);
+
+        assertTrue(statusTexts().contains("unused: the heartbeat changes nothing"));
+        assertTrue(statusTexts().stream().noneMatch(it -> it.contains("refused")));
+        assertTrue(
+                explore.availableSteps().orElseThrow().packetsInFlightOrRefused().stream()
+                        .noneMatch(it -> it.isRefused()));
+    }
+
+    @Test
     void linkThatIsCutOneWayBlocksOnlyThatDirection() {
         begin("raft");
         run(() ->

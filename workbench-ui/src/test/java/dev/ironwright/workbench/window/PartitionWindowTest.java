@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Separates the old leader and its client from the majority with the mouse, heals the partition,
@@ -121,8 +122,11 @@ class PartitionWindowTest {
             assertShows(window, "replica0", "BACKUP", "view 1", "#2 ✓");
             assertShows(window, "client0", "#2 reply sent");
             window.screenshot("view-change-healed");
+            var diagram = exportDiagram(window, "viewstamped-replication");
+            // Only the request has two blocked copies. Two steps read one StartViewChange.
+            assertEquals(1, Pattern.compile(">· 2 blocked").matcher(diagram).results().count());
             assertInOrder(
-                    exportDiagram(window, "viewstamped-replication"),
+                    diagram,
                     "Partition: A = {replica1, replica2}, B = {replica0, client0}",
                     "replica1: VIEW CHANGE → PRIMARY",
                     "The partition heals",

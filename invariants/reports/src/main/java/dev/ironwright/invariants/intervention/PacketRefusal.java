@@ -16,12 +16,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /// The model's reason for not acting on a packet.
 ///
 /// @param waitsInInbox whether the packet is merely unused, like one in an inbox that no action can
 ///     use yet, instead of being refused individually
 public record PacketRefusal(String reason, boolean waitsInInbox) {
+    /// The reasons of a model that skips a valid packet only to avoid a step without effect.
+    private static final Pattern NO_EFFECT_REASON =
+            Pattern.compile(
+                    "(?i)\\b(changes? nothing|no (effect|change)|nothing (changes|new|to do))\\b");
 
     /// Returns the refusals of the packets of a state on which no enabled step acts.
     public static Map<Packet<?>, PacketRefusal> findAll(
@@ -55,9 +61,7 @@ public record PacketRefusal(String reason, boolean waitsInInbox) {
             if (successors.stream().anyMatch(it -> readsPacket(instance, it.step(), packet))) {
                 refusalsByPacket.put(packet, new PacketRefusal("has no effect", true));
             } else if (reasonsByPacket.containsKey(packet)) {
-                refusalsByPacket.put(
-                        packet,
-                        new PacketRefusal(String.join("; ", reasonsByPacket.get(packet)), false));
+                refusalsByPacket.put(packet, ofSkipReasons(reasonsByPacket.get(packet)));
             } else if (!inboxReasons.isEmpty() || offersEveryPacket) {
                 // A reason that varies with the action or its parameters may concern other packets.
                 var reason = inboxReasons.size() == 1 ? inboxReasons.getFirst() : "";
@@ -65,6 +69,12 @@ public record PacketRefusal(String reason, boolean waitsInInbox) {
             }
         }
         return refusalsByPacket;
+    }
+
+    private static PacketRefusal ofSkipReasons(Set<String> reasons) {
+        return new PacketRefusal(
+                String.join("; ", reasons),
+                reasons.stream().anyMatch(NO_EFFECT_REASON.asPredicate()));
     }
 
     private static boolean hasEffect(GlobalState before, GlobalState after) {

@@ -9,6 +9,7 @@ import dev.ironwright.invariants.report.diagram.SequenceDiagram.Arrow;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram.PacketOutcome;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -22,7 +23,7 @@ record DeliveryStatus(VisibleSequence visibleSequence) {
     /// Returns the remark for the copies of one message, or an empty string if they need none.
     String remarkAtSender(List<Route> routesOfMessage) {
         var phrases = continuations(routesOfMessage);
-        addStatusTexts(routesOfMessage, phrases);
+        addStatusTexts(onePerPacket(routesOfMessage), phrases);
         var pendingArrows =
                 arrowsOfKind(routesOfMessage, RouteKind.PENDING).stream()
                         .filter(it -> it.statusText().isEmpty())
@@ -40,16 +41,31 @@ record DeliveryStatus(VisibleSequence visibleSequence) {
     String briefRemarkAtSender(List<Route> routes) {
         var phrases = continuations(routes);
         var statuses = LinkedHashMultiset.<String>create();
-        routes.forEach(route -> statuses.add(briefStatus(route.arrow())));
+        var packets = onePerPacket(routes);
+        packets.forEach(route -> statuses.add(briefStatus(route.arrow())));
         statuses.setCount("", 0);
         statuses.forEachEntry((status, count) -> {
-            if (count == routes.size()) {
+            if (count == packets.size()) {
                 phrases.add(status);
             } else if (status.startsWith("blocked") || status.startsWith("dropped")) {
                 phrases.add(count + " " + status);
             }
         });
         return phrases.isEmpty() ? "" : "· " + String.join(", ", phrases);
+    }
+
+    /// Keeps only the first arrow of a packet that several steps receive or read.
+    private static List<Route> onePerPacket(List<Route> routes) {
+        var seenPackets = new HashSet<List<?>>();
+        var firstRoutes = new ArrayList<Route>();
+        for (var route : routes) {
+            var arrow = route.arrow();
+            var packet = List.of(arrow.label(), arrow.receiverLane(), arrow.statusText());
+            if (arrow.outcome().hasNoEndStep() || seenPackets.add(packet)) {
+                firstRoutes.add(route);
+            }
+        }
+        return firstRoutes;
     }
 
     private static String briefStatus(Arrow arrow) {
