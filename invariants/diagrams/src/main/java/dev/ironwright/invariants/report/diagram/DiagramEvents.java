@@ -1,12 +1,14 @@
 package dev.ironwright.invariants.report.diagram;
 
 import dev.ironwright.protocols.Colour;
+import dev.ironwright.protocols.Values;
 
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
-/// The faults and role changes in a sequence diagram. They happen between steps, so they have no
-/// rows of their own.
+/// The faults, role changes and redeliveries in a sequence diagram. They have no rows of their
+/// own.
 public record DiagramEvents(List<EventNote> notes, List<LifelineSection> sections) {
     public static final DiagramEvents NONE = new DiagramEvents(List.of(), List.of());
 
@@ -14,7 +16,9 @@ public record DiagramEvents(List<EventNote> notes, List<LifelineSection> section
     public enum EventKind {
         FAULT,
         RECOVERY,
-        ROLE_CHANGE
+        ROLE_CHANGE,
+        /// The step receives a duplicate of a packet that was received before.
+        REDELIVERY
     }
 
     /// A note at the end of a row.
@@ -36,6 +40,15 @@ public record DiagramEvents(List<EventNote> notes, List<LifelineSection> section
     public DiagramEvents {
         notes = List.copyOf(notes);
         sections = List.copyOf(sections);
+    }
+
+    /// Omits the redeliveries of hidden steps, which would seem to belong to another step.
+    public DiagramEvents withoutRedeliveriesIn(IntPredicate isRowHidden) {
+        return new DiagramEvents(
+                Values.filter(
+                        notes,
+                        it -> it.kind != EventKind.REDELIVERY || !isRowHidden.test(it.rowIndex)),
+                sections);
     }
 
     /// Returns the events for a diagram from which rows or lanes have been removed.

@@ -1,10 +1,12 @@
 package dev.ironwright.invariants.report.diagram;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.intervention.NetworkFaults;
 import dev.ironwright.invariants.intervention.UserInterventions;
+import dev.ironwright.invariants.report.Redeliveries;
 import dev.ironwright.invariants.report.diagram.DiagramEvents.EventKind;
 import dev.ironwright.invariants.report.diagram.DiagramEvents.EventNote;
 import dev.ironwright.invariants.report.diagram.DiagramEvents.HostCondition;
@@ -59,6 +61,25 @@ final class DiagramEventsBuilder {
         notes.sort(Comparator.comparingInt(EventNote::rowIndex));
         return new DiagramEvents(
                 notes, findSections(execution.trace(), execution.interventionsByState()::get));
+    }
+
+    /// Adds a note to each step that receives a duplicate. The trace must omit no step.
+    static DiagramEvents withRedeliveries(DiagramEvents events, Trace trace) {
+        var hostIds = trace.initial().hosts().stream().map(At::id).toList();
+        var notes = new ArrayList<EventNote>();
+        for (int rowIndex : Redeliveries.of(trace).keySet()) {
+            var step = (Step.Taken) trace.transitions().get(rowIndex - 1).step();
+            var messageName = step.received().orElseThrow().message().getClass().getSimpleName();
+            notes.add(
+                    new EventNote(
+                            rowIndex,
+                            hostIds.indexOf(step.host()),
+                            EventKind.REDELIVERY,
+                            messageName + " received again"));
+        }
+        notes.addAll(events.notes());
+        notes.sort(Comparator.comparingInt(EventNote::rowIndex));
+        return new DiagramEvents(notes, events.sections());
     }
 
     private static List<LifelineSection> findSections(

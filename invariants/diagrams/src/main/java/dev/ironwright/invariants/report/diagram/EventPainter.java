@@ -65,6 +65,7 @@ record EventPainter(
                             switch (placedNote.note().kind()) {
                                 case FAULT -> Colour.RED;
                                 case RECOVERY -> Colour.GREEN;
+                                case REDELIVERY -> Colour.ORANGE;
                                 case ROLE_CHANGE -> Colour.PURPLE;
                             });
             double topY = toScreenY(bounds.getY());

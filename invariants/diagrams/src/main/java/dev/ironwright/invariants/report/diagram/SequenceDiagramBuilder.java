@@ -24,7 +24,9 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.model.Instance;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,9 @@ public final class SequenceDiagramBuilder {
         private final int sendRow;
         private boolean isRemoved;
         private boolean wasDelivered;
+
+        /// The later steps that sent this packet to a duplicating network, until each is received.
+        private final Deque<Integer> resendRows = new ArrayDeque<>(0);
 
         private SentPacket(Packet<?> packet, int sendRow) {
             this.packet = packet;
@@ -87,15 +92,13 @@ public final class SequenceDiagramBuilder {
     public static SequenceDiagram of(Trace trace, Instance instance) {
         return new SequenceDiagramBuilder(trace, instance, false, Optional.empty())
                 .withModelCode()
-                .build()
-                .withEvents(DiagramEventsBuilder.ofModelFaults(trace));
+                .build(DiagramEventsBuilder.ofModelFaults(trace));
     }
 
     /// Returns a diagram without short labels and quorums, for which no action or picture runs.
     public static SequenceDiagram draftOf(Trace trace, Instance instance) {
         return new SequenceDiagramBuilder(trace, instance, false, Optional.empty())
-                .build()
-                .withEvents(DiagramEventsBuilder.ofModelFaults(trace));
+                .build(DiagramEventsBuilder.ofModelFaults(trace));
     }
 
     /// Returns the diagram of a manual execution, with its faults, refused packets and role
@@ -107,8 +110,7 @@ public final class SequenceDiagramBuilder {
                         false,
                         Optional.of(new PacketStatusExplainer(execution)))
                 .withModelCode()
-                .build()
-                .withEvents(
+                .build(
                         DiagramEventsBuilder.of(
                                 execution,
                                 RoleChange.findAll(execution.instance(), execution.trace())));
@@ -122,9 +124,7 @@ public final class SequenceDiagramBuilder {
         var instance = execution.instance();
         return new SequenceDiagramBuilder(trace, instance, true, Optional.empty())
                 .withModelCode()
-                .build()
-                .withEvents(
-                        DiagramEventsBuilder.of(execution, RoleChange.findAll(instance, trace)));
+                .build(DiagramEventsBuilder.of(execution, RoleChange.findAll(instance, trace)));
     }
 
     private SequenceDiagramBuilder withModelCode() {
@@ -133,7 +133,7 @@ public final class SequenceDiagramBuilder {
         return this;
     }
 
-    private SequenceDiagram build() {
+    private SequenceDiagram build(DiagramEvents events) {
         rows.add(new DiagramRow(0, -1, "Initial state"));
         trace.initial().network().forEach(packet -> addSentPacket(packet, 0));
         for (int i = 0; i < trace.transitions().size(); i++) {
@@ -146,7 +146,9 @@ public final class SequenceDiagramBuilder {
                 .filter(sentPacket ->
                         !omitsSteps && !sentPacket.isRemoved && !sentPacket.wasDelivered)
                 .forEach(sentPacket -> addUndeliveredArrow(sentPacket, rows.size() - 1));
-        return new SequenceDiagram(buildLanes(), rows, arrows);
+        return new SequenceDiagram(buildLanes(), rows, arrows)
+                .withEvents(
+                        omitsSteps ? events : DiagramEventsBuilder.withRedeliveries(events, trace));
     }
 
     private void addStep(int rowIndex, Trace.Transition transition) {
@@ -222,6 +224,8 @@ public final class SequenceDiagramBuilder {
             addArrow(new SentPacket(packet, rowIndex), rowIndex, PacketOutcome.RECEIVED);
         } else if (deliveryRemovesPacket || oldestInFlight(packet, 0).isEmpty()) {
             addSentPacket(packet, rowIndex);
+        } else {
+            oldestInFlight(packet, 0).orElseThrow().resendRows.add(rowIndex);
         }
     }
 
@@ -234,9 +238,14 @@ public final class SequenceDiagramBuilder {
     private void recordReceive(int rowIndex, Packet<?> packet) {
         oldestInFlight(packet, 0)
                 .ifPresent(sentPacket -> {
+                    boolean isResent = sentPacket.wasDelivered && !sentPacket.resendRows.isEmpty();
+                    var copy =
+                            isResent
+                                    ? new SentPacket(packet, sentPacket.resendRows.remove())
+                                    : sentPacket;
                     sentPacket.isRemoved = deliveryRemovesPacket;
                     sentPacket.wasDelivered = true;
-                    addArrow(sentPacket, rowIndex, PacketOutcome.RECEIVED);
+                    addArrow(copy, rowIndex, PacketOutcome.RECEIVED);
                 });
     }
 

@@ -81,7 +81,9 @@ public record VisibleSequence(
                                 .toList(),
                         keepVisibleRows.apply(sequence.specificationRows()),
                         sequence.loopStartRow().stream().map(rowMapping).findFirst(),
-                        sequence.events().renumbered(rowMapping, IntUnaryOperator.identity())),
+                        sequence.events()
+                                .withoutRedeliveriesIn(hiddenRows::get)
+                                .renumbered(rowMapping, IntUnaryOperator.identity())),
                 ImmutableIntArray.copyOf(
                         IntStream.range(0, rowCount)
                                 .filter(rowIndex -> !hiddenRows.get(rowIndex))

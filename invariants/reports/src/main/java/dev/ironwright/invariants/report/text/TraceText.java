@@ -7,6 +7,7 @@ import com.google.common.collect.LinkedHashMultimap;
 
 import dev.ironwright.invariants.report.HostNames;
 import dev.ironwright.invariants.report.PacketEnvelope;
+import dev.ironwright.invariants.report.Redeliveries;
 import dev.ironwright.invariants.report.StateDifference;
 import dev.ironwright.invariants.report.StateSnapshot;
 import dev.ironwright.invariants.report.TraceEvent;
@@ -71,9 +72,18 @@ public final class TraceText {
         lines.add(formatStateNumber(TraceTree.displayNumber(0)) + style.bold("start"));
         lines.addAll(formatFullState(trace.initialState()));
         lines.addAll(annotations.apply(0));
+        var redeliveries = Redeliveries.of(trace);
         for (var i = 0; i < trace.steps().size(); i++) {
             var step = trace.steps().get(i);
             lines.addAll(formatStep(TraceTree.displayNumber(i + 1), step.event()));
+            var original = redeliveries.get(i + 1);
+            if (original != null) {
+                lines.add(
+                        INDENT
+                                + style.bold("received again")
+                                + ": a duplicate of the packet received in step "
+                                + TraceTree.displayNumber(original));
+            }
             lines.addAll(formatPacketsRead(step.packetsRead()));
             lines.addAll(
                     formatChanges(
