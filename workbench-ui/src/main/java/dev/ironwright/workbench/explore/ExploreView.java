@@ -11,6 +11,7 @@ import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.theme.Palette;
 import dev.ironwright.workbench.trace.WatchListView;
 import dev.ironwright.workbench.trace.detail.ProofChainsView;
+import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
 import dev.ironwright.workbench.trace.detail.StateView;
 import dev.ironwright.workbench.trace.detail.StepCodeView;
 import dev.ironwright.workbench.trace.model.FieldDiff;
@@ -71,6 +72,7 @@ public final class ExploreView extends StackPane {
     private double reservedHostsHeight;
 
     private boolean dividersPositioned;
+    private double sidebarFraction = SIDEBAR_WIDTH_FRACTION;
 
     public ExploreView(
             ExploreViewModel viewModel,
@@ -94,6 +96,7 @@ public final class ExploreView extends StackPane {
         detailsSplit.setMinHeight(90);
         arrangePanesByMode(palette, context);
         columnsSplit.getItems().setAll(sidebar, centre);
+        keepSidebarFraction();
         var placeholder =
                 new PlaceholderPane(
                         Feather.COMPASS,
@@ -250,9 +253,25 @@ public final class ExploreView extends StackPane {
 
     private void positionDividers() {
 
-        columnsSplit.setDividerPositions(SIDEBAR_WIDTH_FRACTION);
+        columnsSplit.setDividerPositions(sidebarFraction);
         sidebar.setDividerPositions(0.45);
         positionHostsDivider();
+    }
+
+    /// A split pane gives half of any new width to the sidebar, even if the sidebar did not shrink
+    /// before. The sidebar would thus grow until the hosts' cards no longer fit in one row.
+    private void keepSidebarFraction() {
+        columnsSplit
+                .getDividers()
+                .getFirst()
+                .positionProperty()
+                .subscribe(position -> {
+                    if (columnsSplit.isPressed()) {
+                        sidebarFraction = position.doubleValue();
+                    }
+                });
+        Runnable restore = () -> columnsSplit.setDividerPositions(sidebarFraction);
+        columnsSplit.widthProperty().subscribe((_, _) -> Platform.runLater(restore));
     }
 
     private void fitDividerToHosts() {
@@ -276,7 +295,7 @@ public final class ExploreView extends StackPane {
         double maxFraction =
                 hostsView.rowCountProperty().get() > 1
                         ? 0.7
-                        : Math.max(0.38, 1 - DIAGRAM_HEIGHT / height);
+                        : Math.max(0.42, 1 - DIAGRAM_HEIGHT / height);
         centreSplit.setDividerPositions(
                 Math.clamp(reservedHostsHeight / height, 0.25, maxFraction));
     }
@@ -342,8 +361,18 @@ public final class ExploreView extends StackPane {
                                         new WatchListView(viewModel.traceViewModel(), watchList),
                                         stateView)),
                         packetsTab,
-                        new Tab("Scenario", new ScenarioFormView(viewModel)),
-                        chainsTab);
+                        new Tab("Scenario", new ScenarioFormView(viewModel)));
+        viewModel
+                .proofChains()
+                .statusProperty()
+                .map(it -> !(it instanceof ProofChainsViewModel.EvaluationStatus.NoChains))
+                .subscribe(hasChains -> {
+                    if (hasChains) {
+                        tabPane.getTabs().add(chainsTab);
+                    } else {
+                        tabPane.getTabs().remove(chainsTab);
+                    }
+                });
         tabPane.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabPane.getStyleClass().addAll("state-tabs", "explore-tabs");
         tabPane.setMinWidth(280);

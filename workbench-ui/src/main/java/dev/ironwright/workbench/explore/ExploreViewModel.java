@@ -52,6 +52,7 @@ public final class ExploreViewModel {
             new ActionListViewModel(this::takeChosenStep);
     private final ControlledTraceViewModel traceViewModel =
             new ControlledTraceViewModel(this::moveAlongPath);
+    private final BackgroundSteps backgroundSteps = new BackgroundSteps(traceViewModel);
     private final ProofChainsViewModel chainsViewModel;
     private final ExecutionDiagrams diagrams;
     private final ShortestPathViewModel shortestPath;
@@ -327,6 +328,7 @@ public final class ExploreViewModel {
         initialStates.set(List.of());
         errorMessage.set("");
         actionListViewModel.clear();
+        backgroundSteps.clear();
         traceViewModel.clear();
         chainsViewModel.clear();
         diagrams.clear();
@@ -409,6 +411,7 @@ public final class ExploreViewModel {
     }
 
     private void moveAlongPath(int pathIndex) {
+        backgroundSteps.expandRunAt(pathIndex);
         explorationTree()
                 .map(ExplorationTree::activePath)
                 .filter(pathNodes -> pathIndex < pathNodes.size())
@@ -443,7 +446,7 @@ public final class ExploreViewModel {
         actionListViewModel.loadActions(
                 backgroundJob, currentSession, bugHuntMode.get(), this::showError);
         positionChangeCount.set(positionChangeCount.get() + 1);
-        new PathDiagrams(traceViewModel, chainsViewModel, diagrams)
+        new PathDiagrams(traceViewModel, backgroundSteps, chainsViewModel, diagrams)
                 .show(
                         backgroundJob,
                         currentSession,

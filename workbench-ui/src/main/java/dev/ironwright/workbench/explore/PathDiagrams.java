@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 /// The diagrams of the explored path, which are computed together in the background.
 record PathDiagrams(
         ControlledTraceViewModel traceViewModel,
+        BackgroundSteps backgroundSteps,
         ProofChainsViewModel proofChains,
         ExecutionDiagrams stateDiagrams) {
 
@@ -33,6 +34,7 @@ record PathDiagrams(
                 content -> {
                     storeRoleChanges(content.sequenceDiagram(), pathNodes);
                     traceViewModel.show(content, selectedIndex);
+                    backgroundSteps.showPath(execution.trace());
                     proofChains.showTrace(
                             execution.instance(), execution.trace().states(), selectedIndex);
                     stateDiagrams.showTrace(execution.instance(), execution.trace(), selectedIndex);

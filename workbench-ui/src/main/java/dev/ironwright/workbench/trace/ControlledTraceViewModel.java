@@ -126,9 +126,10 @@ public final class ControlledTraceViewModel extends AbstractTraceSelection {
 
     @Override
     public void selectState(int stateIndex) {
+        boolean isCollapsed = collapsedRuns.get().stream().anyMatch(it -> it.contains(stateIndex));
         if (stateIndex >= 0
                 && stateIndex < stepRows.get().size()
-                && stateIndex != selectedStateIndex.get()) {
+                && (isCollapsed || stateIndex != selectedStateIndex.get())) {
             onStateSelected.accept(stateIndex);
         }
     }

@@ -33,6 +33,10 @@ class LaptopWindowTest {
             var request = "#host-client0 .action-SendRequest";
             click(window, request, RUN);
             inspect(window, "laptop-iron-rsl-healthy");
+            assertTrue(visibleTitles(window).contains("MaybeExecute"));
+            int lastStep = current(window).depth();
+            Fx.run(() -> window.model().explore().traceViewModel().selectState(lastStep));
+            assertTrue(visibleTitles(window).contains("TruncateLogBasedOnCheckpoints"));
             assertFalse(Fx.call(() -> window.shows(".packet-chip")));
             assertTrue(window.text(".packet-refused").endsWith(" refused"));
             assertTrue(Fx.call(() -> window.node(".standing").getLayoutBounds().getHeight()) < 40);
@@ -128,6 +132,8 @@ class LaptopWindowTest {
     @Test
     void byzantineViewChangeOpensFromTheStartPageAndShowsItsQuorums() {
         try (var window = openExample(Theme.LIGHT, "pbft-view-change")) {
+            // A title bar takes the rest of the screen.
+            Fx.run(() -> window.node(".explore").getScene().getWindow().setHeight(740));
             var next = position(window, "#next-slide");
             var robot = Fx.call(Robot::new);
             Fx.run(() -> robot.mouseMove(next.get(0) + 9, next.get(1) + 9));
@@ -138,8 +144,12 @@ class LaptopWindowTest {
             }
             while (Fx.call(() -> window.shows("#next-slide"))) {
                 click(window, "#next-slide");
+                window.until(
+                        "all packets in view", () -> window.all(".hosts .scroll-bar").isEmpty());
             }
             inspect(window, "laptop-pbft");
+            assertEquals(1, Fx.call(() -> window.all("#host-replica1 .host-action").size()));
+            assertTrue(Fx.call(() -> window.shows("#host-replica0 .action-ShowCertificate")));
             int last = current(window).depth();
             var quorum = arrows(window).stream().filter(it -> it.endRow() == last).toList();
             assertEquals(2, quorum.size(), "the replica itself is the third");
@@ -165,6 +175,14 @@ class LaptopWindowTest {
                             .lines()
                             .anyMatch(it -> it.matches(" +read Commit.* from .*replica0.*")));
         }
+    }
+
+    private static List<String> visibleTitles(OpenWindow window) {
+        Fx.awaitPulses(3);
+        return Fx.call(() ->
+                LaptopScreen.diagram(window).visibleRows().stream()
+                        .map(it -> it.row().title())
+                        .toList());
     }
 
     private static void inspect(OpenWindow window, String name) {

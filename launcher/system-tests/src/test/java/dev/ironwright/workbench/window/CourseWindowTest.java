@@ -9,6 +9,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.ModelJar;
 import dev.ironwright.workbench.course.GradingState;
 import dev.ironwright.workbench.course.GradingState.Phase;
+import dev.ironwright.workbench.explore.hosts.HostsView;
 import dev.ironwright.workbench.services.CourseService.Lesson;
 import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.source.OpenFile;
@@ -16,6 +17,7 @@ import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import javafx.scene.input.KeyCode;
@@ -166,6 +168,38 @@ class CourseWindowTest {
             }
             window.press(KeyCode.PAGE_DOWN);
             window.await(explore.scenario().titleProperty(), "Duelling proposers"::equals);
+        }
+    }
+
+    @Tag("integration")
+    @Test
+    void labAfterTheLectureHasItsCardsAboveTheirLifelines() {
+        try (var window = openStartPage(Theme.LIGHT)) {
+            window.click("#lesson-paxos");
+            ExploreWindowTest.settle(window);
+            window.press(KeyCode.PAGE_DOWN);
+            window.press(KeyCode.ESCAPE);
+            // Full screen and the library both change the page's width for a while.
+            for (int width : List.of(1106, 1366)) {
+                Fx.awaitPulses(4);
+                Fx.run(() -> window.node(".explore").getScene().getWindow().setWidth(width));
+            }
+            window.click("#page-start");
+            window.chooseFiles(folder.resolve("paxos"));
+            window.click("#lab-paxos");
+            awaitEditor(window, "Rules.java");
+            Fx.run(() ->
+                    ((ButtonBase) window.node("#lab-file-handout-carried-over-scenario")).fire());
+            window.until("the scenario", () -> window.shows(".host-card"));
+            ExploreWindowTest.settle(window);
+            while (!Fx.call(() -> window.shows("#answer"))) {
+                PartitionWindowTest.click(window, "#next-slide");
+            }
+            window.screenshot("lab-after-lecture");
+            assertEquals(
+                    1, Fx.call(() -> ((HostsView) window.node(".hosts")).rowCountProperty().get()));
+            LaptopScreen.assertLifelinesAreUnderCards(window);
+            LaptopScreen.assertShowsSteps(window, 5);
         }
     }
 

@@ -214,7 +214,9 @@ final class HostCard extends VBox {
         boolean canTimeOut =
                 steps.stream().anyMatch(it -> it.enabledStep().trigger() == Trigger.TIMEOUT);
         if (card.host().isPresent()
-                && (card.hasClock() || !actionNames(card, Set.of(Trigger.TIMEOUT)).isEmpty())) {
+                && (canTimeOut
+                        || card.hasClock()
+                        || !actionNames(card, Set.of(Trigger.TIMEOUT)).isEmpty())) {
             buttons.addFirst(createTimeoutButton(card.host().get()));
             buttons.getFirst().setDisable(!canTimeOut);
         }

@@ -53,7 +53,7 @@ public record HostViewContent(
     ///
     /// @param roleIndex the index of the host's role, which selects its colour
     /// @param isCrashed whether a fault of the model has crashed the host
-    /// @param actions all actions of the host, whether or not they are enabled
+    /// @param actions the actions that the host might take in some state
     record CardContent(
             String name,
             Optional<HostId> host,
@@ -84,7 +84,7 @@ public record HostViewContent(
                             pictures.hostShapes()
                                     .getOrDefault(host.id(), defaultPicture(host.state())),
                             state.environment().filter(it -> !it.isUp(host.id())).isPresent(),
-                            availableSteps.declaredActions(Optional.of(host.id())),
+                            availableSteps.possibleActions(Optional.of(host.id())),
                             instance.setup().faults().clocks().isPresent()));
         }
         var sharedPicture =
@@ -99,7 +99,7 @@ public record HostViewContent(
                                 roles.size(),
                                 it,
                                 false,
-                                availableSteps.declaredActions(Optional.empty()),
+                                availableSteps.possibleActions(Optional.empty()),
                                 false)));
         var packetLabels = new HashMap<>(pictures.packetShapes());
         packets.forEach(packet -> packetLabels.computeIfAbsent(packet, _ -> defaultLabel(packet)));

@@ -6,7 +6,6 @@ import dev.ironwright.explorer.Disabled;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.explorer.tables.InboxActions;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
@@ -259,15 +258,13 @@ public final class AvailableSteps {
                 .filter(it -> it.sentPackets().stream().anyMatch(isRestored));
     }
 
-    /// Returns the actions of a host, or those of no host, in the model's order.
-    public List<ActionType> declaredActions(Optional<HostId> host) {
-        var instance = exploredModel.instance(true);
-        return instance.actions().stream()
-                .filter(it -> it.type().isOfNoHost() == host.isEmpty())
-                .filter(it ->
-                        host.isEmpty()
-                                || InboxActions.appliesTo(
-                                        it, instance, instance.indexOf(host.get())))
+    /// Returns the actions that a host might ever take, or those of no host, in the model's order.
+    public List<ActionType> possibleActions(Optional<HostId> host) {
+        if (host.isPresent()) {
+            return exploredModel.possibleActions(host.get());
+        }
+        return exploredModel.instance(true).actions().stream()
+                .filter(it -> it.type().isOfNoHost())
                 .map(Instance.BoundAction::type)
                 .distinct()
                 .toList();

@@ -11,7 +11,9 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.intervention.PacketRefusal;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.scenario.BoundLifter;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.workbench.services.BackendServices;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -39,6 +42,8 @@ public final class ExploredModel {
     /// Keyed by the identity of a visited state, which also determines its bounds.
     private final Map<GlobalState, Map<Packet<?>, PacketRefusal>> refusalsByState =
             new MapMaker().weakKeys().makeMap();
+
+    private final Map<HostId, List<ActionType>> actionsByHost = new ConcurrentHashMap<>();
 
     public ExploredModel(
             BackendServices.ExplorerFactory explorationFactory,
@@ -60,6 +65,10 @@ public final class ExploredModel {
 
     public Instance instance(boolean outOfBounds) {
         return outOfBounds ? enlargedInstance.get() : boundedInstance;
+    }
+
+    List<ActionType> possibleActions(HostId host) {
+        return actionsByHost.computeIfAbsent(host, _ -> PossibleActions.of(instance(true), host));
     }
 
     public InteractiveExplorer exploration(boolean outOfBounds) {

@@ -9,7 +9,9 @@ import java.util.stream.Collectors;
 /// @param firstStepIndex the index of the first step
 /// @param lastStepIndex the index of the last step, inclusive
 /// @param actionNames the action names in one repetition
-public record RepeatedSteps(int firstStepIndex, int lastStepIndex, List<String> actionNames) {
+/// @param isBackground whether the steps only handle heartbeats, in any order
+public record RepeatedSteps(
+        int firstStepIndex, int lastStepIndex, List<String> actionNames, boolean isBackground) {
 
     private static final int MAX_PERIOD = 8;
     private static final int MIN_REPETITIONS = 3;
@@ -17,6 +19,10 @@ public record RepeatedSteps(int firstStepIndex, int lastStepIndex, List<String> 
 
     public RepeatedSteps {
         actionNames = List.copyOf(actionNames);
+    }
+
+    public RepeatedSteps(int firstStepIndex, int lastStepIndex, List<String> actionNames) {
+        this(firstStepIndex, lastStepIndex, actionNames, false);
     }
 
     /// Returns the runs of repeated steps, in order. The trace's last step is never part of
@@ -75,6 +81,9 @@ public record RepeatedSteps(int firstStepIndex, int lastStepIndex, List<String> 
     /// Returns a title such as `20 × Beat` or `13 × (Beat, Hear, Hear)`.
     public String title() {
         var joinedNames = String.join(", ", actionNames);
+        if (isBackground) {
+            return (lastStepIndex - firstStepIndex + 1) + " background steps: " + joinedNames;
+        }
         return (lastStepIndex - firstStepIndex + 1) / actionNames.size()
                 + " × "
                 + (actionNames.size() == 1 ? joinedNames : "(" + joinedNames + ")");

@@ -147,6 +147,7 @@ public final class CondensedSequence {
                             loopStartRow,
                             fullSequence
                                     .events()
+                                    .withoutRedeliveriesIn(stepIndex -> !isStepShown(stepIndex))
                                     .renumbered(
                                             this::rowEndingAtStep,
                                             laneIndex -> visibleLaneIndexes[laneIndex])),
@@ -159,7 +160,7 @@ public final class CondensedSequence {
                     .filter(it ->
                             visibleLaneIndexes[it.senderLane()] >= 0
                                     && visibleLaneIndexes[it.receiverLane()] >= 0)
-                    .filter(it -> !isInsideCollapsedRun(it))
+                    .filter(it -> !isInsideCollapsedRun(it) && !endsInBackgroundSteps(it))
                     .map(it ->
                             it.renumbered(
                                     stepIndex -> rowIndexByStep[stepIndex],
@@ -176,6 +177,11 @@ public final class CondensedSequence {
                             it.contains(arrow.sendRow())
                                     && (it.contains(arrow.endRow())
                                             || arrow.outcome().hasNoEndStep()));
+        }
+
+        private boolean endsInBackgroundSteps(Arrow arrow) {
+            return collapsedRuns.stream()
+                    .anyMatch(it -> it.isBackground() && it.contains(arrow.endRow()));
         }
 
         private List<DiagramRow> specificationRows() {
