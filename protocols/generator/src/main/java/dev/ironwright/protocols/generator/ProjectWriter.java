@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.generator;
 
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 /// paths and SHA-256 digests distinguishes generated files from edited and added ones.
 record ProjectWriter(Path projectFolder) {
 
-    private static final String MANIFEST_FILE = ".ironwright-generated";
+    private static final String MANIFEST_FILE = SourceReader.GENERATED_MANIFEST;
 
     /// A manifest entry: the path and digest of one generated version of a file.
     private record ManifestEntry(String path, String digest) {
@@ -53,17 +55,23 @@ record ProjectWriter(Path projectFolder) {
                 });
     }
 
-    /// Overwrites existing files unconditionally. Keeps obsolete ones, except for a copy of the
-    /// runtime in its earlier place, whose classes would otherwise be declared twice.
+    /// Overwrites existing files unconditionally. Keeps obsolete ones, except for unedited model
+    /// sources and the runtime in its earlier place, whose classes might be declared twice.
     void overwriteFiles(List<GeneratedFile> files) {
-        write(
-                files,
-                Set.of(),
-                () ->
-                        readManifest().stream()
-                                .filter(entry ->
-                                        entry.path().contains("/java/dev/ironwright/runtime/"))
-                                .toList());
+        write(files, Set.of(), this::readDisposableEntries);
+    }
+
+    private List<ManifestEntry> readDisposableEntries() throws IOException {
+        var entries = new ArrayList<ManifestEntry>();
+        for (var entry : readManifest()) {
+            boolean isModelCopy =
+                    entry.path().startsWith(SourceReader.MODEL_COPY_FOLDER + "/")
+                            && !isEdited(entry.path(), List.of(entry), List.of());
+            if (isModelCopy || entry.path().contains("/java/dev/ironwright/runtime/")) {
+                entries.add(entry);
+            }
+        }
+        return entries;
     }
 
     /// Returns the paths of those given files that the user has edited since they were

@@ -8,6 +8,7 @@ import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.LocalPaths;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.Values;
@@ -76,7 +77,7 @@ public record CodeGeneration(
                         ServerDefaults.serverDefaults(loadedModel, instance, explicitBounds));
         var edits =
                 outputOptions.keepsEditedFiles
-                        ? KeptEdits.in(outputOptions.folder, withRuntime(project))
+                        ? KeptEdits.in(outputOptions.folder, withRuntimeAndModel(project))
                         : KeptEdits.NONE;
         var editedFiles = edits.files();
         var search =
@@ -105,7 +106,11 @@ public record CodeGeneration(
             return document.unverifiedResult(shortfalls);
         }
         return compareAndWrite(
-                VerificationReadme.addTo(project, verification), edits, report, document, control);
+                VerificationReadme.addTo(project, verification, new ModelSourceCopy(loadedModel)),
+                edits,
+                report,
+                document,
+                control);
     }
 
     private ClaimEvidence attemptProof(
@@ -149,10 +154,12 @@ public record CodeGeneration(
                 refutation, new ProofAttempt(loadedModel, refutation).run(control, _ -> {}));
     }
 
-    private GeneratedProject withRuntime(GeneratedProject project) {
-        return outputOptions.keepsEditedFiles
-                ? project.withRuntimeKeepingEditsIn(outputOptions.folder)
-                : project.withRuntime();
+    private GeneratedProject withRuntimeAndModel(GeneratedProject project) {
+        var withRuntime =
+                outputOptions.keepsEditedFiles
+                        ? project.withRuntimeKeepingEditsIn(outputOptions.folder)
+                        : project.withRuntime();
+        return new ModelSourceCopy(loadedModel).addTo(withRuntime);
     }
 
     private GenerationResult compareAndWrite(
@@ -183,7 +190,7 @@ public record CodeGeneration(
             case Conformance.Same(var comparisonCounts) -> {
                 var evidence =
                         evidenceFrom(report, document.verdictLabel(), comparisonCounts.cells());
-                var fullProject = withRuntime(project.checked(evidence));
+                var fullProject = withRuntimeAndModel(project.checked(evidence));
                 writeProject(fullProject, edits, document);
                 project.missingServerNotice().ifPresent(document::addMissingServerNotice);
                 for (var timer : ServerTrial.describeTimers(projectWithEdits)) {
@@ -206,7 +213,7 @@ public record CodeGeneration(
 
     private Evidence evidenceFrom(Report report, String verdictLabel, long comparedStepCount) {
         return new Evidence(
-                VerificationReadme.withoutFolders(outputOptions.commandLine),
+                LocalPaths.removeFromCommands(outputOptions.commandLine),
                 ServerDefaults.checkedSettings(modelCheck.instance()),
                 verdictLabel,
                 report.census().distinct(),
@@ -228,6 +235,16 @@ public record CodeGeneration(
             project.replaceIn(outputOptions.folder);
         } else {
             edits.write(project, outputOptions.folder);
+            for (var path : edits.files().paths()) {
+                if (path.startsWith(ModelSourceCopy.FOLDER)) {
+                    document.addNote(
+                            Sentence.caution(
+                                    "Warning: ",
+                                    path
+                                            + " was edited, so it differs from the checked model."
+                                            + " Delete it and generate again."));
+                }
+            }
             for (var path : edits.updatedTexts().keySet()) {
                 document.addNote(
                         new Sentence(Severity.NEUTRAL, "merged: ", path + " (backup in .orig)"));

@@ -9,29 +9,35 @@ import dev.ironwright.protocols.generator.parts.Readme;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Writes a [Verification] into the README of an exported project.
 final class VerificationReadme {
 
-    private static final Pattern SHELL_WORD =
-            Pattern.compile("(?:\\$'(?:[^'\\\\]|\\\\.)*+'|'[^']*'|\\\\.|[^\\s'])++");
     private static final Pattern TABLE_MARKUP = Pattern.compile("`[^`|]*`|[\\\\`*_\\[<&|]");
-    private static final Set<String> WORDS_BEFORE_PATHS =
-            Set.of("generate", "--out", "--class-path");
+
+    private static final String SOURCES_NOTE =
+            "[`%1$s`](%1$s) has a copy of the checked model, which the build does not use."
+                    .formatted(ModelSourceCopy.FOLDER);
 
     private VerificationReadme() {}
 
-    static GeneratedProject addTo(GeneratedProject project, Verification verification) {
+    static GeneratedProject addTo(
+            GeneratedProject project, Verification verification, ModelSourceCopy sources) {
+        var links =
+                sources.linksTo(
+                        Values.map(verification.claims(), Verification.VerifiedClaim::name));
         return project.withText(
                 "README.md",
-                text -> text.replace(Readme.CHECKED, sections(verification) + Readme.CHECKED));
+                text ->
+                        text.replace(
+                                Readme.CHECKED, sections(verification, links) + Readme.CHECKED));
     }
 
-    private static String sections(Verification verification) {
-        var blocks = new ArrayList<>(List.of("## Claims"));
+    private static String sections(Verification verification, Map<String, String> links) {
+        var blocks = new ArrayList<>(List.of("## Claims", SOURCES_NOTE));
         verification
                 .failures()
                 .forEach(failure -> blocks.add("**Do not deploy this code.** " + escaped(failure)));
@@ -61,9 +67,9 @@ final class VerificationReadme {
                                                                 ? ""
                                                                 : ": " + it.comment()))));
             }
-            blocks.add(table(verification.claims()));
+            blocks.add(table(verification.claims(), links));
             blocks.add(
-                    "A claim that *holds* was checked only at the given bounds. The last column"
+                    "A claim that *holds* was checked only at the given bounds. The fourth column"
                             + " applies to `cluster.conf`\n"
                             + "as it was exported. Explanations and assumptions:");
             blocks.add(list(explanations(verification.claims())));
@@ -88,22 +94,25 @@ final class VerificationReadme {
         return String.join("\n\n", blocks) + "\n\n";
     }
 
-    private static String table(List<Verification.VerifiedClaim> claims) {
+    private static String table(
+            List<Verification.VerifiedClaim> claims, Map<String, String> links) {
         var rows =
                 new ArrayList<>(
                         List.of(
-                                "| claim | comment | status | covers the servers' settings |",
-                                "|---|---|---|---|"));
+                                "| claim | comment | status | covers the servers' settings |"
+                                        + " definition |",
+                                "|---|---|---|---|---|"));
         for (var claim : claims) {
             rows.add(
-                    "| `%s` | %s | **%s** %s | %s |"
+                    "| `%s` | %s | **%s** %s | %s | %s |"
                             .formatted(
                                     claim.name(),
                                     escaped(claim.comment()),
                                     claim.status().verdict().label(),
                                     escaped(claim.status().scope()),
                                     (claim.coversServers() ? "yes" : "no")
-                                            + escaped(claim.qualification())));
+                                            + escaped(claim.qualification()),
+                                    links.getOrDefault(claim.name(), "")));
         }
         return String.join("\n", rows);
     }
@@ -126,18 +135,5 @@ final class VerificationReadme {
         return TABLE_MARKUP
                 .matcher(text.replaceAll("[\\s\\v]+", " "))
                 .replaceAll(match -> match.group().length() == 1 ? "\\\\$0" : "$0");
-    }
-
-    /// Returns a command line in which each path is reduced to its last name.
-    static String withoutFolders(String commandLine) {
-        var words = new ArrayList<String>();
-        for (var match : SHELL_WORD.matcher(commandLine).results().toList()) {
-            boolean isPath = !words.isEmpty() && WORDS_BEFORE_PATHS.contains(words.getLast());
-            words.add(
-                    isPath
-                            ? match.group().replaceFirst("^(\\$?')?.*[/\\\\](?=[^/'])", "$1")
-                            : match.group());
-        }
-        return String.join(" ", words);
     }
 }

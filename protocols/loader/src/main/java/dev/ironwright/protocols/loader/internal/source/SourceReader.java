@@ -23,6 +23,12 @@ import java.util.regex.Pattern;
 /// Reads source files and folders, and reports I/O and encoding errors as [LoadException]s.
 public final class SourceReader {
 
+    /// The folder of a generated project that holds a copy of its model.
+    public static final String MODEL_COPY_FOLDER = "model-sources";
+
+    /// The file that lists the generated files of a project.
+    public static final String GENERATED_MANIFEST = ".ironwright-generated";
+
     private static final Pattern IMPLEMENTS_PROTOCOL =
             Pattern.compile("\\bimplements\\b[^{]*\\bProtocol\\s*<");
 
@@ -193,7 +199,12 @@ public final class SourceReader {
         @Override
         public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
             var isHidden = String.valueOf(folder.getFileName()).startsWith(".");
-            return isHidden && !folder.equals(root)
+            // An export inside a model's folder is not part of that model.
+            boolean isExport =
+                    (folder.endsWith(MODEL_COPY_FOLDER)
+                                    || (folder.endsWith("src") && !root.equals(folder.getParent())))
+                            && Files.exists(folder.resolveSibling(GENERATED_MANIFEST));
+            return (isHidden || isExport) && !folder.equals(root)
                     ? FileVisitResult.SKIP_SUBTREE
                     : FileVisitResult.CONTINUE;
         }
