@@ -111,6 +111,12 @@ public record Scenario(
         return parse(fileName, updatedScenario.toText());
     }
 
+    /// Returns a copy that names its model differently.
+    public Scenario withModelName(String newModelName) {
+        return new Scenario(
+                fileName, title, description, newModelName, boundSettings, network, lines);
+    }
+
     /// Returns a copy with the bounds and network of an instance.
     public Scenario withBoundsOf(Instance modelInstance) {
         var updatedScenario =

@@ -4,12 +4,12 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.intervention.UserInterventions;
+import dev.ironwright.invariants.itf.StoredPaths;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loader;
-import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.workbench.explore.scenario.OpenedScenario;
@@ -32,7 +32,6 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -245,11 +244,9 @@ public final class ScenarioViewModel {
 
     /// Opens a scenario file.
     public void openScenario(Path file) {
-        var folder = file.toAbsolutePath().resolveSibling("");
         openScenario(() -> {
             var scenario = Scenario.parse(file.toString(), InputFileKind.SCENARIO.read(file));
-            var resolvedModelName =
-                    ModelPlace.in(folder, scenario.modelName()).orElse(scenario.modelName());
+            var resolvedModelName = new StoredPaths(file).findScenarioModel(scenario.modelName());
             return openScenario(scenario, resolvedModelName, file.toString());
         });
     }
@@ -450,19 +447,14 @@ public final class ScenarioViewModel {
         var hiddenLines = questions.hiddenLines(session.tree());
         var scenarioTitle = title.get().isBlank() ? titleFromFileName(file) : title.get();
         var descriptionText = description.get();
-        // A model in or below the scenario's folder is named relative to it.
-        var folder = file.toAbsolutePath().resolveSibling("") + File.separator;
         var modelNameOrPath = session.configuredModel().modelNameOrPath();
-        var relativeModelName =
-                modelNameOrPath.startsWith(folder)
-                        ? modelNameOrPath
-                                .substring(folder.length())
-                                .replace(File.separatorChar, '/')
-                        : modelNameOrPath;
         return () ->
                 treeWriter
                         .buildScenario(
-                                scenarioTitle, descriptionText, relativeModelName, hiddenLines)
+                                scenarioTitle,
+                                descriptionText,
+                                new StoredPaths(file).nameInScenario(modelNameOrPath),
+                                hiddenLines)
                         .toText();
     }
 

@@ -2,6 +2,7 @@ package dev.ironwright.launcher.cli.trace;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ironwright.invariants.itf.StoredPaths;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
@@ -12,7 +13,6 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.protocols.internal.ClosestName;
 import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.protocols.loader.Library;
-import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.UndecodableException;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 
@@ -68,7 +68,8 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
         if (FileNames.hasExtension(scenarioOrModelName, FILE_EXTENSION)
                 && Files.isRegularFile(path)) {
             var scenario = Scenario.parse(scenarioOrModelName, readScenarioText(path));
-            return new ScenarioChoice(scenario, resolveModelName(path, scenario));
+            return new ScenarioChoice(
+                    scenario, new StoredPaths(path).findScenarioModel(scenario.modelName()));
         }
         var builtInScenarios = builtInScenarios();
         var matchingScenarios =
@@ -102,14 +103,6 @@ public record ScenarioChoice(Scenario scenario, String modelName) {
             throw CommandFailure.usageError(
                     "cannot read the scenario %s: %s".formatted(path, e.getMessage()));
         }
-    }
-
-    /// Returns the name or path of the model that the scenario file at `path` refers to. A
-    /// relative model path is looked up next to the scenario file first, and then in the
-    /// working directory.
-    private static String resolveModelName(Path path, Scenario scenario) {
-        var folder = path.toAbsolutePath().resolveSibling("");
-        return ModelPlace.in(folder, scenario.modelName()).orElse(scenario.modelName());
     }
 
     private static ScenarioChoice of(BuiltInScenario builtInScenario) {

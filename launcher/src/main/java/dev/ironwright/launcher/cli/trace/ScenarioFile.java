@@ -2,7 +2,9 @@ package dev.ironwright.launcher.cli.trace;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.itf.StoredPaths;
 import dev.ironwright.invariants.report.FileChecksum;
+import dev.ironwright.invariants.report.LocalPaths;
 import dev.ironwright.invariants.scenario.Assertion;
 import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioLine;
@@ -33,7 +35,11 @@ public record ScenarioFile(Optional<OutputFile> outputFile) {
             return ExitCode.OK;
         }
         var file = outputFile.get().path();
-        var scenarioText = scenarioSupplier.get().map(Scenario::toText);
+        var paths = new StoredPaths(file);
+        var scenarioText =
+                scenarioSupplier
+                        .get()
+                        .map(it -> it.withModelName(paths.nameInScenario(it.modelName())).toText());
         if (scenarioText.isEmpty()) {
             console.printErr("There is no scenario to write, so %s is unchanged.".formatted(file));
             return ExitCode.OK;
@@ -90,9 +96,10 @@ public record ScenarioFile(Optional<OutputFile> outputFile) {
             String title,
             String rerunCommand,
             Assertion finalAssertion) {
-        var description = "Found by " + rerunCommand;
+        var description = "Found by " + LocalPaths.removeFromCommands(rerunCommand);
         return Scenario.fromTrace(
                         title, description, loadedModel.modelName(), loadedModel.instance(), trace)
-                .withLineAppended(new ScenarioLine.CheckLine(0, finalAssertion));
+                .withLineAppended(new ScenarioLine.CheckLine(0, finalAssertion))
+                .withModelName(loadedModel.modelName());
     }
 }
