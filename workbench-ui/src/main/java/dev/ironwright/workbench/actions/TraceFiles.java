@@ -5,14 +5,15 @@ import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.ItfReplay;
 import dev.ironwright.invariants.itf.ItfWriter;
+import dev.ironwright.invariants.itf.StoredPaths;
 import dev.ironwright.invariants.itf.TraceInterventions;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.itf.TraceOrigin;
+import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.ExportResult;
 import dev.ironwright.invariants.report.diagram.ExportableTrace;
 import dev.ironwright.invariants.report.diagram.FileFormats;
-import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.workbench.explore.ExploreViewModel;
@@ -51,6 +52,7 @@ public final class TraceFiles {
     private final BackendServices.ModelLoader modelOpener;
     private final ExportWriter fileOutputs;
     private final Threads threads;
+    private final PageContents pageContents;
 
     public TraceFiles(
             WindowState workbench,
@@ -62,12 +64,16 @@ public final class TraceFiles {
         this.switcher = switcher;
         fileOutputs = workbench.fileOutputs();
         this.threads = threads;
+        pageContents = new PageContents(workbench);
     }
 
-    /// True while there is an execution to save.
+    /// True while there is an execution or a result to save.
     public BooleanBinding canSaveTrace() {
         return Bindings.createBooleanBinding(
-                () -> currentTrace().isPresent(),
+                () -> currentTrace().isPresent() || pageContents.hasResults(),
+                workbench.claims().rowsProperty(),
+                workbench.claims().proof().stateProperty(),
+                workbench.searchRun().stateProperty(),
                 workbench.pageProperty(),
                 workbench.trace().displayedTraceProperty(),
                 workbench.explore().positionChangeCountProperty());
@@ -111,13 +117,47 @@ public final class TraceFiles {
                 "");
     }
 
-    /// Prompts for a file, and exports the current trace in the format of its extension.
+    /// Prompts for a file, and exports the current trace and results in its format.
     public void save(FileChoosers choosers) {
         currentTrace()
-                .ifPresent(it ->
-                        choosers.chooseTraceSaveFile(
-                                        it.configuredModel().loadedModel().model().name() + ".html")
-                                .ifPresent(file -> save(it, file, choosers)));
+                .map(it -> it.configuredModel().loadedModel())
+                .or(() -> workbench.claims().currentModel())
+                .flatMap(it -> choosers.chooseTraceSaveFile(it.model().name() + ".html"))
+                .ifPresent(file -> save(file, choosers));
+    }
+
+    private void save(Path file, FileChoosers choosers) {
+        var page = workbench.pageProperty().get();
+        var trace = currentTrace();
+        // The trace of an earlier version takes precedence only while it is in view.
+        boolean isTraceWanted =
+                trace.isPresent()
+                        && (page == Page.TRACE
+                                || page == Page.EXPLORE
+                                || pageContents.isCurrent(
+                                        trace.get().configuredModel().loadedModel()));
+        var pageFormat = FileFormats.SUMMARY_FORMATS.findForFile(file);
+        if (!isTraceWanted && pageFormat.isPresent() && pageContents.hasResults()) {
+            pageContents.summarizeResults(summary ->
+                    write("page", () -> pageFormat.get().export(summary.get()), file, choosers));
+        } else if (trace.isPresent()) {
+            save(trace.get(), file, choosers);
+        } else {
+            workbench
+                    .notices()
+                    .showInformation(
+                            "There is no trace to save. To export the result of a check or proof,"
+                                    + " use the extension .html.");
+        }
+    }
+
+    private void write(
+            String contentName, Threads.Task<ExportResult> task, Path file, FileChoosers choosers) {
+        var exporter = new DiagramExporter(fileOutputs, workbench.notices(), threads);
+        threads.submit(
+                task,
+                export -> exporter.writeExport(contentName, export, file, () -> save(choosers)),
+                workbench.notices()::reportError);
     }
 
     private void save(DisplayedTrace displayedTrace, Path file, FileChoosers choosers) {
@@ -143,25 +183,31 @@ public final class TraceFiles {
         var sequenceDiagram = CondensedSequence.of(currentSelection());
         var fullSequence = currentSelection().sequenceDiagramProperty().get();
         var notes = explorationNotes();
+        var summary = pageContents.summarize(displayedTrace);
         var manualExecution =
                 workbench.pageProperty().get() == Page.EXPLORE
                         ? workbench.explore().activeExecution()
                         : displayedTrace.injectedFaults().map(InjectedFaults::execution);
-        var diagramExporter = new DiagramExporter(fileOutputs, workbench.notices(), threads);
-        threads.submit(
+        write(
+                "trace",
                 () ->
                         format.map(it ->
                                         it.export(
                                                 toExecution(displayedTrace)
                                                         .withFullSequence(fullSequence)
                                                         .withVisibleSequence(sequenceDiagram)
-                                                        .withNotes(notes)))
+                                                        .withNotes(notes)
+                                                        .withSummary(summary)))
                                 .orElseGet(() ->
                                         ExportResult.of(
-                                                toItfJson(displayedTrace, notes, manualExecution)
+                                                toItfJson(
+                                                                displayedTrace,
+                                                                notes,
+                                                                manualExecution,
+                                                                file)
                                                         .getBytes(StandardCharsets.UTF_8))),
-                export -> diagramExporter.writeExport("trace", export, file, () -> save(choosers)),
-                workbench.notices()::reportError);
+                file,
+                choosers);
     }
 
     private boolean isPathOutOfBounds() {
@@ -220,7 +266,8 @@ public final class TraceFiles {
     private static String toItfJson(
             DisplayedTrace displayedTrace,
             List<TraceNote> notes,
-            Optional<ManualExecution> manualExecution) {
+            Optional<ManualExecution> manualExecution,
+            Path file) {
         var subject = displayedTrace.configuredModel();
         var claimName =
                 displayedTrace.title().substring(displayedTrace.title().lastIndexOf(' ') + 1);
@@ -236,7 +283,8 @@ public final class TraceFiles {
                         traceOrigin, TraceTree.of(displayedTrace.trace(), subject.instance()));
         displayedTrace.loopStartIndex().ifPresent(loopStart -> json.addProperty("loop", loopStart));
         manualExecution.ifPresent(execution -> TraceInterventions.addToTrace(json, execution));
-        return ItfFile.formatWithChecksum(TraceNote.addToTrace(json, notes));
+        return ItfFile.formatWithChecksum(
+                new StoredPaths(file).relativize(TraceNote.addToTrace(json, notes)));
     }
 
     /// Opens a trace file and its model, replaying the trace to validate it.
@@ -265,11 +313,10 @@ public final class TraceFiles {
     }
 
     private DisplayedTrace readAndReplay(Path file) throws IOException {
-        var storedTrace = ItfFile.read(InputFileKind.TRACE.read(file));
+        var storedTrace = ItfFile.read(InputFileKind.TRACE.read(file), file);
         var modelNameOrPath =
                 storedTrace
                         .modelName()
-                        .map(name -> ModelPlace.beside(file, name))
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
                                         file
@@ -290,7 +337,7 @@ public final class TraceFiles {
                         loadedModel,
                         instance,
                         Plan.DEFAULT,
-                        "./ironwright trace " + file);
+                        new CommandLineBuilder("trace").addArgument(file.toString()).toString());
         var verdictText = storedTrace.recordedVerdict().orElse("");
         return new DisplayedTrace(
                 subject,

@@ -65,6 +65,15 @@ public record ItfFile(
     /// @throws ItfException if the text is not a trace, or lacks the variables that
     ///   Ironwright writes
     public static ItfFile read(String text) {
+        return read(text, Optional.empty());
+    }
+
+    /// Reads the text of a trace file, and locates its model and libraries on this machine.
+    public static ItfFile read(String text, Path file) {
+        return read(text, Optional.of(new StoredPaths(file)));
+    }
+
+    private static ItfFile read(String text, Optional<StoredPaths> paths) {
         var json = parseJsonObject(text);
         var metadata = json.get("#meta") instanceof JsonObject object ? object : new JsonObject();
         var propertySuffix =
@@ -74,25 +83,30 @@ public record ItfFile(
                 trace,
                 nonNull(json.get("loop"))
                         .map(indexJson -> parseLoopIndex(indexJson, trace.stateCount())),
-                optionalString(metadata, "model")
-                        .map(name ->
-                                optionalString(metadata, "variant")
-                                        .map(variantName -> name + ":" + variantName)
-                                        .orElse(name)),
+                modelName(metadata, paths),
                 parseBoundSettings(metadata.get("bounds")),
                 optionalString(metadata, "network"),
                 optionalString(metadata, "verdict")
                         .map(recordedVerdict -> recordedVerdict + propertySuffix),
-                existingClassPath(metadata),
+                existingClassPath(metadata, paths),
                 TraceNote.readNotes(metadata),
                 TraceInterventions.readDirectives(metadata));
     }
 
-    private static List<Path> existingClassPath(JsonObject metadata) {
+    private static Optional<String> modelName(JsonObject metadata, Optional<StoredPaths> paths) {
+        var variantSuffix = optionalString(metadata, "variant").map(":"::concat).orElse("");
+        var modelPath = optionalString(metadata, "modelPath").map(path -> path + variantSuffix);
+        return optionalString(metadata, "model")
+                .map(name -> name + variantSuffix)
+                .map(name -> paths.map(it -> it.findTraceModel(name, modelPath)).orElse(name));
+    }
+
+    private static List<Path> existingClassPath(JsonObject metadata, Optional<StoredPaths> paths) {
         return nonNull(metadata.get("classPath")).stream()
                 .flatMap(entries -> ItfValues.requireArray(entries).asList().stream())
                 .filter(JsonElement::isJsonPrimitive)
-                .map(entry -> new File(entry.getAsString()))
+                .map(JsonElement::getAsString)
+                .map(entry -> new File(paths.flatMap(it -> it.findLibrary(entry)).orElse(entry)))
                 .filter(File::exists)
                 .map(File::toPath)
                 .toList();

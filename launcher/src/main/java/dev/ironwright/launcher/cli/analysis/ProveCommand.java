@@ -15,6 +15,7 @@ import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
+import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.cli.common.TerminalRunner;
@@ -27,6 +28,7 @@ import dev.ironwright.protocols.model.MistakeException;
 
 import picocli.CommandLine.Model.CommandSpec;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,6 +84,8 @@ public final class ProveCommand implements Command {
                                         ExpectedProofVerdict.VERDICT_LABELS,
                                         "exits with status 0 if this is the verdict, otherwise 19;",
                                         "violated:NAME and not-inductive:NAME also name the claim"),
+                                ProofPageFile.optionSpec(),
+                                OutputFile.forceOption(),
                                 OptionSpecs.formatOption()),
                         List.of(
                                 "prove lock",
@@ -92,13 +96,15 @@ public final class ProveCommand implements Command {
     }
 
     @Override
-    public ExitCode run(ParsedOptions options, Console console) {
+    public ExitCode run(ParsedOptions options, Console console) throws IOException {
+        var pageFile = ProofPageFile.of(options);
         var modelChoice = ModelChoice.of(options).withProperties(List.of());
         var request = parseRequest(options, modelChoice);
         var expectedVerdict = options.stringValue("--expect").map(ExpectedProofVerdict::parse);
         boolean isJsonOutput = options.outputFormat() == OutputFormat.JSON;
         var timeLimit = new TimeLimit(request.timeLimit());
-        var loadedModel = timeLimit.loadWithinLimit(modelChoice::load).compiledModel();
+        var model = timeLimit.loadWithinLimit(modelChoice::load);
+        var loadedModel = model.compiledModel();
         var attempt = createAttempt(loadedModel, request.withTimeLimit(timeLimit.timeLeft()));
         if (options.hasOption("--infer")
                 && ProofAttempt.requestsLiveness(loadedModel.model(), request)) {
@@ -129,7 +135,11 @@ public final class ProveCommand implements Command {
         } else {
             printReport(document, console);
         }
-        return exitCode(document.proofReport().outcome(), expectedVerdict, console);
+        var exitCode = exitCode(document.proofReport().outcome(), expectedVerdict, console);
+        if (pageFile.isPresent() && exitCode != ExitCode.INTERRUPTED) {
+            pageFile.get().write(model, request, document, console);
+        }
+        return exitCode;
     }
 
     private static ProofRequest parseRequest(ParsedOptions options, ModelChoice modelChoice) {

@@ -31,6 +31,7 @@ import dev.ironwright.launcher.json.ReductionJson;
 import picocli.CommandLine.Model.CommandSpec;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -94,7 +95,8 @@ public final class ReduceCommand implements Command {
         if (EventLogJson.isEventLog(fileText)) {
             return reduceAndPrint(parseEventLog(fileText), options, console);
         }
-        return reduceTrace(ItfFile.read(fileText), options, console);
+        var file = Path.of(options.positionalArgument(0).orElseThrow());
+        return reduceTrace(ItfFile.read(fileText, file), options, console);
     }
 
     private static IoEventLog parseEventLog(String logText) {
@@ -110,9 +112,7 @@ public final class ReduceCommand implements Command {
             throws IOException {
         var modelName =
                 options.positionalArgument(1)
-                        .or(() ->
-                                TraceCommand.resolveModelName(
-                                        options.positionalArgument(0).orElseThrow(), itfFile))
+                        .or(itfFile::modelName)
                         .orElseThrow(() ->
                                 CommandFailure.usageError(
                                         "the trace names no model",

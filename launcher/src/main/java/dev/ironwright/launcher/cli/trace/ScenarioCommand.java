@@ -116,22 +116,18 @@ public final class ScenarioCommand implements Command {
         if (traceExport.isPresent() && execution.isPresent()) {
             traceExport
                     .get()
-                    .write(runResult.replayResult(), execution.get(), console.redirectedToErr());
+                    .write(
+                            runResult.replayResult(),
+                            execution.get(),
+                            runResult.loadedModel(),
+                            console.redirectedToErr());
         } else if (traceExport.isPresent()) {
             console.printErr(
                     "No state is visible, so %s is unchanged."
                             .formatted(traceExport.get().file().path()));
         }
         var writtenTrace = traceFile.write(trace, console);
-        boolean boundsUnchanged =
-                options.allValues("--set").isEmpty() && !options.hasOption("--network");
-        var scenarioExitCode =
-                scenarioFile.write(
-                        () ->
-                                boundsUnchanged
-                                        ? runResult.completeScenario()
-                                        : runResult.scenarioWithCurrentBounds(),
-                        console);
+        var scenarioExitCode = scenarioFile.write(() -> runResult.scenarioToSave(options), console);
         if (options.outputFormat() == OutputFormat.JSON) {
             console.print(
                     Json.serialize(
@@ -223,9 +219,12 @@ public final class ScenarioCommand implements Command {
         }
 
         /// Returns the complete scenario with the bounds that were actually used.
-        Optional<Scenario> scenarioWithCurrentBounds() {
+        Optional<Scenario> scenarioToSave(ParsedOptions options) {
+            boolean keepsBounds =
+                    options.allValues("--set").isEmpty() && !options.hasOption("--network");
             return completeScenario()
-                    .map(scenario -> scenario.withBoundsOf(loadedModel.instance()));
+                    .map(it -> keepsBounds ? it : it.withBoundsOf(loadedModel.instance()))
+                    .map(it -> it.withModelName(loadedModel.modelName()));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.protocols.model.Instance;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
@@ -53,7 +54,7 @@ public record StartState(String traceFileName, OptionalInt stateNumber) {
     }
 
     public ItfFile readTraceFile() {
-        return ItfFile.read(TraceCommand.readTraceText(traceFileName));
+        return ItfFile.read(TraceCommand.readTraceText(traceFileName), Path.of(traceFileName));
     }
 
     private CommandFailure cannotStartError(String reason) {

@@ -16,7 +16,6 @@ import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.text.ReplayText;
-import dev.ironwright.protocols.loader.ModelPlace;
 import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,7 +67,7 @@ public final class TraceCommand implements Command {
     public ExitCode run(ParsedOptions options, Console console) throws IOException {
         var path = options.positionalArgument(0).orElseThrow();
         var traceExport = TraceExport.of(options);
-        var itfFile = ItfFile.read(readTraceText(path));
+        var itfFile = ItfFile.read(readTraceText(path), Path.of(path));
         console.print(headerLines(path, itfFile));
         console.print(new TraceText(console.outStyle()).formatLines(itfFile.trace()));
         itfFile.loopStartIndex()
@@ -76,7 +75,7 @@ public final class TraceCommand implements Command {
                         console.print(describeLoop(loopStartIndex, itfFile.trace())));
         console.print("");
         console.out().flush();
-        var modelName = options.positionalArgument(1).or(() -> resolveModelName(path, itfFile));
+        var modelName = options.positionalArgument(1).or(itfFile::modelName);
         if (options.hasOption("--no-replay")) {
             return ExitCode.OK;
         }
@@ -130,11 +129,6 @@ public final class TraceCommand implements Command {
         return LineWrapper.wrap(path + ": ", " · ", headerDetails);
     }
 
-    /// Returns the model that a trace names, which may be relative to the trace file.
-    static Optional<String> resolveModelName(String path, ItfFile itfFile) {
-        return itfFile.modelName().map(modelName -> ModelPlace.beside(Path.of(path), modelName));
-    }
-
     public static ModelChoice modelChoice(
             String modelName, ItfFile itfFile, ParsedOptions options) {
         return new ModelChoice(
@@ -161,7 +155,7 @@ public final class TraceCommand implements Command {
                         .lines(replayResult));
         if (replayResult instanceof ItfReplay.ReplayResult.Accepted(var trace)) {
             if (traceExport.isPresent()) {
-                traceExport.get().write(itfFile, trace, loadedModel.instance(), console);
+                traceExport.get().write(itfFile, trace, loadedModel, console);
             }
             return ExitCode.OK;
         }

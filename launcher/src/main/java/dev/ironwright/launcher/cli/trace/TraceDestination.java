@@ -3,6 +3,7 @@ package dev.ironwright.launcher.cli.trace;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.itf.StoredPaths;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.OutputFile;
@@ -89,7 +90,7 @@ public sealed interface TraceDestination {
     private static WriteResult write(OutputFile file, JsonObject trace) {
         var path = file.path();
         try {
-            file.write(ItfFile.formatWithChecksum(trace));
+            file.write(ItfFile.formatWithChecksum(new StoredPaths(path).relativize(trace)));
             return success(
                     "The trace is in %s; ./ironwright trace %s replays it.".formatted(path, path));
         } catch (IOException e) {

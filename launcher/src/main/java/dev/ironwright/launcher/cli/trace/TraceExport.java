@@ -4,10 +4,12 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.internal.summary.SummaryBuilder;
 import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.options.OptionException;
+import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.diagram.ExportResult;
 import dev.ironwright.invariants.report.diagram.ExportableTrace;
 import dev.ironwright.invariants.report.diagram.FileFormats;
@@ -16,9 +18,11 @@ import dev.ironwright.invariants.report.diagram.PictureColours;
 import dev.ironwright.invariants.report.diagram.PictureDiagram;
 import dev.ironwright.invariants.report.diagram.PictureDrawing;
 import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
+import dev.ironwright.invariants.report.document.ModelSummary;
 import dev.ironwright.invariants.report.picture.StatePictures;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.launcher.cli.common.CommandFailure;
+import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -30,7 +34,6 @@ import picocli.CommandLine.Model.OptionSpec;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -140,25 +143,31 @@ record TraceExport(
     }
 
     /// Exports a stored trace.
-    void write(ItfFile itfFile, Trace trace, Instance instance, Console console)
+    void write(ItfFile itfFile, Trace trace, LoadedModel model, Console console)
             throws IOException {
-        write(() -> toExecution(itfFile, trace, instance), trace, instance, console);
+        write(() -> toExecution(itfFile, trace, model), trace, model.instance(), console);
     }
 
     /// Exports a replayed scenario, with its faults and refused packets.
-    void write(ReplayResult replayResult, ManualExecution execution, Console console)
+    void write(
+            ReplayResult replayResult,
+            ManualExecution execution,
+            LoadedModel model,
+            Console console)
             throws IOException {
         var scenario = replayResult.scenario();
         write(
                 () ->
                         ExportableTrace.of(
-                                        scenario.modelName() + " – " + scenario.title(),
+                                        model.compiledModel().name() + " – " + scenario.title(),
                                         List.of(),
                                         execution.trace(),
                                         execution.instance(),
                                         OptionalInt.empty())
                                 .withFullSequence(SequenceDiagramBuilder.of(execution))
-                                .withNotes(TraceNote.notesOf(replayResult)),
+                                .withNotes(TraceNote.notesOf(replayResult))
+                                .withSummary(
+                                        () -> summarize(model, execution.trace(), replayResult)),
                 execution.trace(),
                 execution.instance(),
                 console);
@@ -237,20 +246,30 @@ record TraceExport(
                 .export(new PictureDrawing(diagram, PictureColours.LIGHT));
     }
 
-    private static ExportableTrace toExecution(ItfFile itfFile, Trace trace, Instance instance) {
-        var modelName = itfFile.modelName().orElse(instance.model().name());
+    private static ModelSummary summarize(LoadedModel model, Trace trace, ReplayResult replay) {
+        var summary = new SummaryBuilder(model.compiledModel(), model.instance());
+        summary.addTrace(trace, "");
+        if (!replay.passed()) {
+            summary.addRemark(
+                    Sentence.bad(
+                            "The scenario failed: ",
+                            "it does not match this model, so its notes may not apply."));
+        }
+        return summary.build();
+    }
+
+    private static ExportableTrace toExecution(ItfFile itfFile, Trace trace, LoadedModel model) {
+        var instance = model.instance();
         var title =
-                itfFile.recordedVerdict()
-                        .map(verdict -> modelName + " – " + verdict)
-                        .orElse(modelName);
-        var settingTexts = new ArrayList<String>();
-        itfFile.boundSettings().forEach((name, value) -> settingTexts.add(name + "=" + value));
+                model.compiledModel().name()
+                        + itfFile.recordedVerdict()
+                                .filter(it -> !it.equals("replayed"))
+                                .map(" – trace saved as “%s”"::formatted)
+                                .orElse("");
         var execution =
                 ExportableTrace.of(
                         title,
-                        settingTexts.isEmpty()
-                                ? List.of()
-                                : List.of(String.join("  ", settingTexts)),
+                        List.of(),
                         trace,
                         instance,
                         itfFile.loopStartIndex()
@@ -265,6 +284,11 @@ record TraceExport(
         }
         return execution
                 .withNotes(itfFile.notes())
+                .withSummary(() -> {
+                    var summary = new SummaryBuilder(model.compiledModel(), instance);
+                    summary.addTrace(trace, itfFile.recordedVerdict().orElse(""));
+                    return summary.build();
+                })
                 .withVisibleSequence(
                         execution.visibleSequence().withEndsInError(endsInError(itfFile)));
     }

@@ -3,11 +3,14 @@ package dev.ironwright.invariants.report.diagram;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.document.ModelSummary;
 import dev.ironwright.invariants.report.picture.StatePictures;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /// A trace prepared for export, with its states, sequence diagram and pictures.
 ///
@@ -16,6 +19,7 @@ import java.util.OptionalInt;
 /// @param fullSequence all steps
 /// @param visibleSequence the steps and hosts that the diagram shows
 /// @param pictures the model's custom picture of each state; empty if it defines none
+/// @param summary computes the model's results, which only the HTML page shows
 public record ExportableTrace(
         String title,
         List<String> descriptionLines,
@@ -23,7 +27,8 @@ public record ExportableTrace(
         SequenceDiagram fullSequence,
         VisibleSequence visibleSequence,
         List<PictureDiagram> pictures,
-        List<TraceNote> notes) {
+        List<TraceNote> notes,
+        Optional<Supplier<ModelSummary>> summary) {
 
     public ExportableTrace {
         descriptionLines = List.copyOf(descriptionLines);
@@ -52,7 +57,8 @@ public record ExportableTrace(
                         ? PictureDiagram.layOutAll(
                                 StatePictures.drawStates(instance, trace.states()))
                         : List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /// Returns this trace with the diagram as it is displayed.
@@ -64,7 +70,8 @@ public record ExportableTrace(
                 fullSequence,
                 displayedSequence,
                 pictures,
-                notes);
+                notes,
+                summary);
     }
 
     /// Returns this trace with another diagram of all its steps, such as one that shows faults.
@@ -76,7 +83,8 @@ public record ExportableTrace(
                 sequence,
                 VisibleSequence.of(sequence),
                 pictures,
-                notes);
+                notes,
+                summary);
     }
 
     public ExportableTrace withNotes(List<TraceNote> traceNotes) {
@@ -87,7 +95,20 @@ public record ExportableTrace(
                 fullSequence,
                 visibleSequence,
                 pictures,
-                traceNotes);
+                traceNotes,
+                summary);
+    }
+
+    public ExportableTrace withSummary(Supplier<ModelSummary> modelSummary) {
+        return new ExportableTrace(
+                title,
+                descriptionLines,
+                traceTree,
+                fullSequence,
+                visibleSequence,
+                pictures,
+                notes,
+                Optional.of(modelSummary));
     }
 
     SequenceLayout layout() {

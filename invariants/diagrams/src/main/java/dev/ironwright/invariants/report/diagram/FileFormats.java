@@ -3,8 +3,10 @@ package dev.ironwright.invariants.report.diagram;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 
+import dev.ironwright.invariants.report.document.ModelSummary;
 import dev.ironwright.invariants.report.machine.StateMachine;
 import dev.ironwright.invariants.report.machine.TracePath;
+import dev.ironwright.invariants.report.page.ModelPage;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +30,13 @@ public record FileFormats<T>(List<FileFormat<T>> formats) {
     private static final FileFormat<List<Drawing>> PDF =
             new FileFormat<>("PDF", PdfExporter::export, List.of("pdf"));
 
+    private static final FileFormat<String> HTML =
+            FileFormat.textFormat("HTML page", "<!-- %s -->", List::of, "html", "htm");
+
+    /// The formats of a model's results without a trace.
+    public static final FileFormats<ModelSummary> SUMMARY_FORMATS =
+            new FileFormats<>(List.of(HTML.adaptedFrom(ModelPage::render)));
+
     /// The formats of a drawing.
     public static final FileFormats<Drawing> DRAWING_FORMATS =
             new FileFormats<>(List.of(SVG, PNG.adaptedFrom(List::of), PDF.adaptedFrom(List::of)));
@@ -36,12 +45,7 @@ public record FileFormats<T>(List<FileFormat<T>> formats) {
     public static final FileFormats<ExportableTrace> TRACE_FORMATS =
             new FileFormats<>(
                     List.of(
-                            FileFormat.textFormat(
-                                    "HTML page",
-                                    "<!-- %s -->",
-                                    it -> List.of(TraceHtmlExporter.renderHtml(it)),
-                                    "html",
-                                    "htm"),
+                            HTML.adaptedFrom(TraceHtmlExporter::renderHtml),
                             SVG.adaptedFrom(it -> SequenceDrawing.ofWholeDiagram(it.layout())),
                             PNG.adaptedFrom(
                                     it -> splitIntoPages(it.layout(), PngExporter::pageHeight)),

@@ -1,37 +1,35 @@
 package dev.ironwright.invariants.report.diagram;
 
 import com.google.common.base.Splitter;
-import com.google.common.io.Resources;
-import com.google.common.xml.XmlEscapers;
 
 import dev.ironwright.invariants.itf.TraceNote;
+import dev.ironwright.invariants.report.LocalPaths;
 import dev.ironwright.invariants.report.PacketEnvelope;
 import dev.ironwright.invariants.report.StateSnapshot;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.ValueTree;
+import dev.ironwright.invariants.report.page.Html;
+import dev.ironwright.invariants.report.page.ModelPage;
+import dev.ironwright.invariants.report.page.StepCodeHtml;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Exports a trace as a self-contained HTML page with its steps, notes, diagrams and states.
 final class TraceHtmlExporter {
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
+    /// The room for the diagram between the steps and the code, on a laptop's screen.
+    private static final double DIAGRAM_WIDTH = 540;
 
-    /// The room for the diagram between the steps and the state, on a laptop's screen.
-    private static final double DIAGRAM_WIDTH = 760;
+    private static final int MAX_INLINE_FIELDS = 3;
 
     private final ExportableTrace exportableTrace;
     private final SequenceLayout layout;
@@ -45,13 +43,12 @@ final class TraceHtmlExporter {
         return new TraceHtmlExporter(exportableTrace).render();
     }
 
-    /// Fills in the page template in a single pass, so that text from the model is never
-    /// treated as a placeholder.
     private String render() {
+        var summary = exportableTrace.summary().map(Supplier::get);
         var htmlByPlaceholder =
                 Map.of(
-                        "title",
-                        escapeXml(exportableTrace.title()),
+                        "code",
+                        summary.map(StepCodeHtml::render).orElse(""),
                         "about",
                         descriptionHtml(),
                         "steps",
@@ -66,25 +63,14 @@ final class TraceHtmlExporter {
                         SvgPen.renderSvg(SequenceDrawing.ofHeaderOnly(layout)),
                         "notes",
                         notesHtml());
-        return PLACEHOLDER
-                .matcher(loadTemplate())
-                .replaceAll(
-                        match -> Matcher.quoteReplacement(htmlByPlaceholder.get(match.group(1))));
-    }
-
-    private static String loadTemplate() {
-        try {
-            return Resources.toString(
-                    Resources.getResource(TraceHtmlExporter.class, "trace-page.html"),
-                    StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ModelPage.render(
+                exportableTrace.title(), Html.fill("trace.html", htmlByPlaceholder), summary);
     }
 
     private String descriptionHtml() {
         return exportableTrace.descriptionLines().stream()
-                .map(line -> "<p>" + escapeXml(line) + "</p>\n")
+                .map(LocalPaths::removeFromCommands)
+                .map(line -> "<p>" + Html.escape(line) + "</p>\n")
                 .collect(Collectors.joining());
     }
 
@@ -114,21 +100,23 @@ final class TraceHtmlExporter {
                         Math.round(SequenceLayout.HEADER_HEIGHT + rowLayout.topY()),
                         Math.round(rowLayout.bottomY() - rowLayout.topY()),
                         hasNote ? " class=\"annotated\"" : "",
-                        escapeXml(hostName),
-                        escapeXml(row.title())
+                        Html.escape(hostName),
+                        Html.escape(row.title())
                                 + exportableTrace.fullSequence().events().notes().stream()
                                         .filter(note -> note.rowIndex() == row.index())
-                                        .map(note -> "<br><i>" + escapeXml(note.text()) + "</i>")
+                                        .map(note -> "<br><i>" + Html.escape(note.text()) + "</i>")
                                         .collect(Collectors.joining()));
     }
 
     private String notesHtml() {
         var html = new StringBuilder();
         for (var note : exportableTrace.notes()) {
-            for (var paragraph : Splitter.onPattern("\\R\\s*\\R").split(note.text())) {
+            for (var paragraph :
+                    Splitter.onPattern("\\R\\s*\\R")
+                            .split(LocalPaths.removeFromCommands(note.text()))) {
                 html.append(
                         "<p data-state=\"%s\">%s</p>\n"
-                                .formatted(note.stateIndex(), escapeXml(paragraph)));
+                                .formatted(note.stateIndex(), Html.escape(paragraph)));
             }
         }
         return html.toString();
@@ -171,7 +159,9 @@ final class TraceHtmlExporter {
         for (var packet : packets) {
             var openingTag = earlierPackets.remove(packet) ? "<li>" : "<li class=\"new\">";
             for (var packetGroup : PacketEnvelope.groupBySourceAndMessage(List.of(packet))) {
-                html.append(openingTag).append(escapeXml(packetGroup.toString())).append("</li>\n");
+                html.append(openingTag)
+                        .append(Html.escape(packetGroup.toString()))
+                        .append("</li>\n");
             }
         }
         return html.append("</ul>\n</section>\n").toString();
@@ -182,7 +172,7 @@ final class TraceHtmlExporter {
             @Nullable ValueTree previousValue,
             ValueTree currentValue,
             StringBuilder html) {
-        html.append("<h3>").append(escapeXml(name)).append("</h3>\n<table>\n");
+        html.append("<h3>").append(Html.escape(name)).append("</h3>\n<table>\n");
         Map<String, ValueTree> oldFields =
                 previousValue == null ? Map.of() : fieldsOf(previousValue);
         fieldsOf(currentValue)
@@ -193,15 +183,15 @@ final class TraceHtmlExporter {
 
     private static String fieldRowHtml(
             String fieldName, @Nullable ValueTree previousValue, ValueTree currentValue) {
-        var fieldNameHtml = escapeXml(fieldName);
-        var valueHtml = escapeXml(ValueText.format(currentValue));
+        var fieldNameHtml = Html.escape(fieldName);
+        var valueHtml = Html.escape(ValueText.format(currentValue));
         if (currentValue.equals(previousValue)) {
             return "<tr><th>%s</th><td>%s</td></tr>\n".formatted(fieldNameHtml, valueHtml);
         }
         var oldValueHtml =
                 previousValue == null
                         ? ""
-                        : "<del>%s</del> ".formatted(escapeXml(ValueText.format(previousValue)));
+                        : "<del>%s</del> ".formatted(Html.escape(ValueText.format(previousValue)));
         return "<tr class=\"new\"><th>%s</th><td>%s%s</td></tr>\n"
                 .formatted(fieldNameHtml, oldValueHtml, valueHtml);
     }
@@ -216,9 +206,23 @@ final class TraceHtmlExporter {
         return variables;
     }
 
+    /// Gives each field of a large nested record its own row, so that a change stands out.
+    private static Map<String, ValueTree> flatten(Map<String, ValueTree> fields) {
+        var rows = new LinkedHashMap<String, ValueTree>();
+        fields.forEach((name, value) -> {
+            if (value instanceof ValueTree.RecordFields(var inner, var _)
+                    && inner.size() > MAX_INLINE_FIELDS) {
+                flatten(inner).forEach((innerName, it) -> rows.put(name + "." + innerName, it));
+            } else {
+                rows.put(name, value);
+            }
+        });
+        return rows;
+    }
+
     private static Map<String, ValueTree> fieldsOf(ValueTree value) {
         return switch (value) {
-            case ValueTree.RecordFields(var fields, var _) -> fields;
+            case ValueTree.RecordFields(var fields, var _) -> flatten(fields);
             case ValueTree.Variant(var variantName, ValueTree.RecordFields(var fields, var _))
                     when !fields.isEmpty() -> {
                 var fieldsWithTag = new LinkedHashMap<String, ValueTree>();
@@ -228,9 +232,5 @@ final class TraceHtmlExporter {
             }
             default -> Map.of("", value);
         };
-    }
-
-    private static String escapeXml(String text) {
-        return XmlEscapers.xmlContentEscaper().escape(text);
     }
 }

@@ -26,7 +26,7 @@ public record ClaimStatus(ClaimVerdict verdict, String scope, String explanation
     }
 
     /// Returns the bounds and the network of an instance.
-    static String scopeOf(Instance instance) {
+    public static String scopeOf(Instance instance) {
         var bounds = ModelDescriptions.formatBounds(ModelDescriptions.boundValues(instance));
         boolean hasMessages =
                 instance.model().actions().stream().anyMatch(it -> it.message().isPresent());

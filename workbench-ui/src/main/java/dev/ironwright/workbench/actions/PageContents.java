@@ -1,0 +1,115 @@
+package dev.ironwright.workbench.actions;
+
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.invariants.internal.summary.SummaryBuilder;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.document.ModelSummary;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.workbench.claims.SearchEvidence;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.RunState;
+import dev.ironwright.workbench.state.WindowState;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Selects the window's results that belong on an exported page. Call it on the JavaFX thread,
+/// and run the returned tasks in the background.
+record PageContents(WindowState workbench) {
+
+    /// Returns whether the open model has a result that is not outdated.
+    boolean hasResults() {
+        var claims = workbench.claims();
+        return claims.proof().currentReport().isPresent()
+                || claims.rowsProperty().get().stream()
+                        .anyMatch(row -> row.status().verdict() != ClaimVerdict.NOT_CHECKED)
+                || latestSearch().isPresent();
+    }
+
+    /// Returns the latest finished search, if it is of the current version.
+    private Optional<RunState.Finished> latestSearch() {
+        return workbench.searchRun().stateProperty().get() instanceof RunState.Finished it
+                        && isCurrent(it.configuredModel().loadedModel())
+                ? Optional.of(it)
+                : Optional.empty();
+    }
+
+    /// Returns whether a model is the version to which the window's results belong.
+    boolean isCurrent(Loaded model) {
+        return workbench
+                .claims()
+                .currentModel()
+                .filter(it -> it.equals(model) || hasSameCode(it, model))
+                .isPresent();
+    }
+
+    /// Classes and libraries cannot be compared, because they may have been rebuilt in place.
+    private static boolean hasSameCode(Loaded first, Loaded second) {
+        return first.name().equals(second.name())
+                && Loader.classPath(first.model()).isEmpty()
+                && Loader.classPath(second.model()).isEmpty()
+                && !textsOf(first).isEmpty()
+                && textsOf(first).equals(textsOf(second));
+    }
+
+    private static List<String> textsOf(Loaded model) {
+        return model.sources().files().stream().map(SourceFile::text).sorted().toList();
+    }
+
+    /// Passes on the task that summarizes the current results without a trace.
+    void summarizeResults(Consumer<Supplier<ModelSummary>> callback) {
+        var model = workbench.claims().currentModel().orElseThrow();
+        Consumer<ConfiguredModel> summarize = it -> callback.accept(resultsOf(it)::build);
+        searches()
+                .findFirst()
+                .map(SearchEvidence::subject)
+                .or(() -> latestSearch().map(RunState.Finished::configuredModel))
+                .ifPresentOrElse(summarize, () -> workbench.instantiateModel(model, summarize));
+    }
+
+    /// Returns the task that summarizes a trace with its own version of the model.
+    Supplier<ModelSummary> summarize(DisplayedTrace trace) {
+        var summary = resultsOf(trace.configuredModel());
+        var claimName = trace.title().substring(trace.title().lastIndexOf(' ') + 1);
+        return () -> {
+            summary.addTrace(trace.trace(), trace.outcome().verdictName() + " " + claimName);
+            return summary.build();
+        };
+    }
+
+    private Stream<SearchEvidence> searches() {
+        return workbench.claims().rowsProperty().get().stream()
+                .filter(row -> row.status().verdict() != ClaimVerdict.NOT_CHECKED)
+                .flatMap(row -> row.finding().evidence().stream());
+    }
+
+    private SummaryBuilder resultsOf(ConfiguredModel subject) {
+        var model = subject.loadedModel();
+        var summary = new SummaryBuilder(model, subject.instance());
+        if (!isCurrent(model)) {
+            summary.addRemark(
+                    Sentence.caution(
+                            "Note: ",
+                            "the model may have changed since this trace was made. This page shows"
+                                    + " the code that the trace ran."));
+            return summary;
+        }
+        var claims = workbench.claims();
+        claims.rowsProperty().get().forEach(row -> summary.addStatus(row.name(), row.status()));
+        claims.proof().currentReport().ifPresent(summary::addProofReport);
+        claims.evidenceProperty()
+                .get()
+                .modelError()
+                .ifPresent(it -> summary.addRemark(Sentence.bad("Error: ", it)));
+        latestSearch()
+                .filter(it -> it.configuredModel().prefixTrace().isEmpty())
+                .ifPresent(it -> summary.addSearch(it.report()));
+        return summary;
+    }
+}
