@@ -5,6 +5,7 @@ import atlantafx.base.theme.Styles;
 import dev.ironwright.invariants.itf.PortableTrace;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
+import dev.ironwright.workbench.controls.OutdatedStyle;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.course.GradingState.Phase;
 import dev.ironwright.workbench.services.CourseService.Lab;
@@ -87,6 +88,7 @@ public final class LabView extends VBox {
                         tabs.getSelectionModel().selectLast();
                     }
                 });
+        OutdatedStyle.bind(this, viewModel.gradeOutdatedProperty());
         viewModel.gradeOutdatedProperty().subscribe(this::showSummary);
     }
 
