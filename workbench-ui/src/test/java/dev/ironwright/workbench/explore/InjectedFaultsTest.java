@@ -49,6 +49,15 @@ class InjectedFaultsTest {
         run(() -> explore.playback().fireTimeout(SERVER0));
         run(explore.playback()::runUntilQuiescent);
 
+        var request =
+                explore.availableSteps().orElseThrow().enabledSteps().stream()
+                        .map(it -> it.transition())
+                        .filter(it -> it.step().toString().contains("ClientRequest"))
+                        .findFirst()
+                        .orElseThrow();
+        run(() -> explore.takeStep(request));
+        run(explore.playback()::runUntilQuiescent);
+
         assertTrue(statusTexts().contains("unused: the heartbeat changes nothing"));
         assertTrue(statusTexts().stream().noneMatch(it -> it.contains("refused")));
         assertTrue(

@@ -108,14 +108,16 @@ record PacketStatusExplainer(ManualExecution execution) {
 
     /// Returns the first reason that the receiver gave for rejecting a packet, or empty if it
     /// no longer rejects the packet at step `lastRow`. The first reason is used because later
-    /// ones, such as the packet being outdated, would hide the original cause.
+    /// ones, such as the packet being outdated, would hide the original cause. However, a
+    /// packet that is later acceptable without effect was only early, and counts as unused.
     private Optional<PacketRefusal> findFirstRefusal(Packet<?> packet, int sendRow, int lastRow) {
         return IntStream.rangeClosed(sendRow, lastRow)
                 .filter(_ -> execution.refusalFinder().apply(lastRow).containsKey(packet))
                 .filter(rowIndex -> findBlockReason(packet, rowIndex).isEmpty())
                 .mapToObj(rowIndex -> execution.refusalFinder().apply(rowIndex).get(packet))
                 .filter(Objects::nonNull)
-                .findFirst();
+                .reduce((first, later) ->
+                        later.waitsInInbox() && !first.waitsInInbox() ? later : first);
     }
 
     private Optional<String> findBlockReason(Packet<?> packet, int rowIndex) {
