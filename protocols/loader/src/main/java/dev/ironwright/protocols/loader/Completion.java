@@ -6,9 +6,10 @@ import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.Scope;
 import com.sun.source.tree.Tree;
-import com.sun.source.util.DocTrees;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
+
+import dev.ironwright.protocols.Values;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import javax.lang.model.element.Element;
@@ -31,10 +31,9 @@ import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
-import javax.lang.model.type.ExecutableType;
-import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.TypeVariable;
+import javax.lang.model.util.ElementFilter;
 
 /// A code completion proposal for the source editor.
 ///
@@ -42,8 +41,8 @@ import javax.lang.model.type.TypeVariable;
 /// @param detail the type, preceded by the parameters for a method
 /// @param doc the doc comment's first paragraph and parameter descriptions as plain text, or
 ///   an empty string
-/// @param requiredImport the qualified name of a type that must be imported first, or an empty
-///   string
+/// @param requiredImport the qualified name of a type that must be imported first, the text
+///   of a static import after the word `import`, or an empty string
 public record Completion(String name, String detail, Call call, String doc, String requiredImport) {
 
     /// Creates a proposal that needs no import.
@@ -68,14 +67,9 @@ public record Completion(String name, String detail, Call call, String doc, Stri
     private static final int MAX_PROPOSALS = 200;
     private static final Set<String> RECORD_METHOD_NAMES = Set.of("equals", "hashCode", "toString");
 
-    /// The names that javac invents when a class file has none.
-    private static final Pattern SYNTHETIC_PARAMETER_NAME = Pattern.compile("arg\\d+");
-
-    private static final Pattern PACKAGE_PREFIX = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
-
     /// Returns the proposals at the caret: the members of the expression before a dot, or
     /// otherwise the names in scope. For a capitalized prefix, types that are not imported yet
-    /// follow.
+    /// follow, and for any other the methods of [Values].
     ///
     /// @param files all files of the model
     /// @param file the file being edited, one of `files`
@@ -114,17 +108,14 @@ public record Completion(String name, String detail, Call call, String doc, Stri
         private final ResolvedSources resolvedSources;
         private final String typedPrefix;
         private final SourceFile file;
-        private final DocIndex docIndex;
+        private final ElementDescriber describer;
         private final Map<String, Completion> proposals = new LinkedHashMap<>();
 
         ProposalCollector(ResolvedSources resolvedSources, String typedPrefix, SourceFile file) {
             this.resolvedSources = resolvedSources;
             this.typedPrefix = typedPrefix;
             this.file = file;
-            docIndex =
-                    new DocIndex(
-                            resolvedSources.syntaxTreesByFile().values(),
-                            DocTrees.instance(resolvedSources.task()));
+            describer = new ElementDescriber(resolvedSources);
         }
 
         List<Completion> collectCompletions() {
@@ -153,6 +144,8 @@ public record Completion(String name, String detail, Call call, String doc, Stri
                     proposeNamesInScope(scope);
                     if (!typedPrefix.isEmpty() && Character.isUpperCase(typedPrefix.charAt(0))) {
                         proposeImports(scope);
+                    } else {
+                        proposeValuesMethods();
                     }
                 }
             }
@@ -176,6 +169,34 @@ public record Completion(String name, String detail, Call call, String doc, Stri
                                         "Imports " + qualifiedName + ".",
                                         qualifiedName));
                     });
+        }
+
+        /// Proposes the methods of [Values] that no method in scope would hide.
+        private void proposeValuesMethods() {
+            var methodsInScope =
+                    proposals.values().stream()
+                            .filter(proposal -> proposal.call() != Call.NONE)
+                            .map(Completion::name)
+                            .collect(Collectors.toSet());
+            var values =
+                    resolvedSources.task().getElements().getTypeElement(Values.class.getName());
+            var staticImport = "static " + Values.class.getName() + ".*";
+            for (var method : ElementFilter.methodsIn(values.getEnclosedElements())) {
+                var name = method.getSimpleName().toString();
+                if (method.getModifiers().contains(Modifier.PUBLIC)
+                        && name.regionMatches(true, 0, typedPrefix, 0, typedPrefix.length())
+                        && !methodsInScope.contains(name)) {
+                    var proposal = describer.toCompletion(method, null);
+                    proposals.put(
+                            proposalKey(method, null),
+                            new Completion(
+                                    name,
+                                    proposal.detail(),
+                                    proposal.call(),
+                                    proposal.doc(),
+                                    staticImport));
+                }
+            }
         }
 
         private void proposeMembers(TreePath receiverPath, Scope scope) {
@@ -275,7 +296,7 @@ public record Completion(String name, String detail, Call call, String doc, Stri
                     .forEach(candidate ->
                             proposals.computeIfAbsent(
                                     proposalKey(candidate, receiverType),
-                                    _ -> toCompletion(candidate, receiverType)));
+                                    _ -> describer.toCompletion(candidate, receiverType)));
         }
 
         /// Returns the key by which duplicate completion proposals are detected: the name,
@@ -285,7 +306,7 @@ public record Completion(String name, String detail, Call call, String doc, Stri
             var name = element.getSimpleName().toString();
             return element instanceof ExecutableElement method
                     ? name
-                            + signature(method, receiverType).getParameterTypes().stream()
+                            + describer.signature(method, receiverType).getParameterTypes().stream()
                                     .map(resolvedSources.task().getTypes()::erasure)
                                     .toList()
                     : name;
@@ -300,66 +321,6 @@ public record Completion(String name, String detail, Call call, String doc, Stri
             return element instanceof TypeElement
                     ? 2
                     : element instanceof ExecutableElement ? 1 : 0;
-        }
-
-        private Completion toCompletion(Element element, @Nullable DeclaredType receiverType) {
-            var name = element.getSimpleName().toString();
-            var docEntry =
-                    docIndex.find(element)
-                            .or(() ->
-                                    LibraryDocs.find(
-                                            element, resolvedSources.task().getElements()));
-            var doc = docEntry.map(DocIndex.DocEntry::doc).orElse("");
-            if (element instanceof TypeElement) {
-                var kindName = element.getKind().toString().toLowerCase(Locale.ROOT);
-                return new Completion(name, kindName, Call.NONE, doc);
-            }
-            if (!(element instanceof ExecutableElement method)) {
-                return new Completion(name, displayName(element.asType()), Call.NONE, doc);
-            }
-            var parameterNames =
-                    docEntry.map(DocIndex.DocEntry::parameterNames)
-                            .orElseGet(() -> compiledParameterNames(method));
-            var signature = signature(method, receiverType);
-            var parameterList = new StringJoiner(", ", "(", ") ");
-            for (int i = 0; i < parameterNames.size(); i++) {
-                var type = displayName(signature.getParameterTypes().get(i));
-                if (method.isVarArgs() && i == parameterNames.size() - 1) {
-                    type = type.replaceFirst("\\[]$", "...");
-                }
-                parameterList.add((type + " " + parameterNames.get(i)).strip());
-            }
-            return new Completion(
-                    name,
-                    parameterList + displayName(signature.getReturnType()),
-                    parameterNames.isEmpty() ? Call.WITHOUT_ARGUMENTS : Call.WITH_ARGUMENTS,
-                    doc);
-        }
-
-        /// Returns the parameter names known to javac, with an empty string for each unknown one.
-        private static List<String> compiledParameterNames(ExecutableElement method) {
-            return method.getParameters().stream()
-                    .map(parameter -> parameter.getSimpleName().toString())
-                    .map(parameter ->
-                            SYNTHETIC_PARAMETER_NAME.matcher(parameter).matches() ? "" : parameter)
-                    .toList();
-        }
-
-        /// Returns the method's type, with the type arguments of `receiverType` substituted.
-        private ExecutableType signature(
-                ExecutableElement method, @Nullable DeclaredType receiverType) {
-            if (receiverType != null && !method.getModifiers().contains(Modifier.STATIC)) {
-                var substitutedType =
-                        resolvedSources.task().getTypes().asMemberOf(receiverType, method);
-                if (substitutedType.getKind() == TypeKind.EXECUTABLE) {
-                    return (ExecutableType) substitutedType;
-                }
-            }
-            return (ExecutableType) method.asType();
-        }
-
-        private static String displayName(TypeMirror type) {
-            return PACKAGE_PREFIX.matcher(type.toString()).replaceAll("");
         }
     }
 

@@ -8,6 +8,7 @@ import dev.ironwright.protocols.StepConjunction;
 import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.loader.internal.source.Libraries;
 import dev.ironwright.protocols.loader.internal.source.SourceOutline;
+import dev.ironwright.protocols.loader.internal.source.SourceReader;
 import dev.ironwright.protocols.loader.internal.source.SourceTree;
 import dev.ironwright.protocols.loader.internal.source.VariantPatch;
 
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -128,6 +130,27 @@ final class ModelFiles {
                                         || protocolFiles.contains(file)
                                         || sourceTree.inheritsFromAny(
                                                 file, MODEL_ELEMENT_SUPERTYPES));
+    }
+
+    /// The selected files, and those that an edit could add to them: the files with a warning,
+    /// and the files in the protocol's folder that belong to no other protocol.
+    EditableFiles editableFiles() {
+        var otherProtocols =
+                protocolFiles.stream()
+                        .filter(file -> !isSelected(file) && implementsProtocol(file))
+                        .toList();
+        var unusedFiles = new LinkedHashSet<>(sourceTree.siblingFiles());
+        unusedFiles.removeIf(file ->
+                isSelected(file)
+                        || !Collections.disjoint(transitiveReferences(file), otherProtocols));
+        otherProtocols.forEach(protocol -> unusedFiles.removeAll(transitiveReferences(protocol)));
+        var unusedNames =
+                Stream.concat(
+                        unusedFiles.stream().map(file -> file.file().name()),
+                        warnings.stream().map(Diagnostic::file));
+        return new EditableFiles(
+                selectedFiles.stream().map(file -> Path.of(file.name())).toList(),
+                unusedNames.distinct().map(Path::of).filter(SourceReader::isSource).toList());
     }
 
     /// See [SourceTree#searchedFolders].
