@@ -19,6 +19,7 @@ import dev.ironwright.workbench.platform.DroppedFiles;
 import dev.ironwright.workbench.questions.ConfirmationDialogView;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
+import dev.ironwright.workbench.source.EditorFocus;
 import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Appearance;
@@ -81,7 +82,7 @@ public final class Workbench implements ViewCommands.WindowActions {
                         WorkbenchCommands.FileCommands.of(viewModel, choosers),
                         WorkbenchCommands.RunCommands.of(viewModel, choosers),
                         ModelCommands.of(viewModel, choosers),
-                        WorkbenchCommands.PageCommands.of(viewModel),
+                        WorkbenchCommands.PageCommands.of(viewModel, this::focusEditor),
                         WorkbenchCommands.NavigationCommands.of(viewModel),
                         ViewCommands.of(this, appearance));
         sourceView =
@@ -121,6 +122,10 @@ public final class Workbench implements ViewCommands.WindowActions {
                 new ScaledPane(root, appearance.zoomFactorProperty(), appearance::setZoomFactor);
         appearance.applyStyleSheets(scaledRoot);
         installPresentationMode();
+        viewModel
+                .source()
+                .saveLocationProperty()
+                .subscribe((_, _) -> autoHideLibrary(viewModel.pageProperty().get()));
         viewModel.library().loadProtocols();
     }
 
@@ -147,8 +152,12 @@ public final class Workbench implements ViewCommands.WindowActions {
     private MainMenu createMenus() {
         var editCommands = new EditCommands(viewModel, sourceView, root);
         sourceView.setContextCommands(
-                editCommands.editorSections(commands.viewCommands().editCommands()));
+                editCommands.contextMenuSections(commands.viewCommands().editCommands()));
         return new MainMenu(commands, editCommands);
+    }
+
+    private void focusEditor() {
+        sourceView.focusEditor();
     }
 
     public Parent root() {
@@ -160,6 +169,7 @@ public final class Workbench implements ViewCommands.WindowActions {
         mainMenu.installShortcuts(scene);
         textSelection.install(scene);
         focusRing.install(scene);
+        new EditorFocus(scene, viewModel.source(), sourceView).install(libraryView);
         DroppedFiles.installDropHandler(scene, viewModel::open);
         scene.windowProperty()
                 .subscribe(window -> {
@@ -250,32 +260,40 @@ public final class Workbench implements ViewCommands.WindowActions {
 
     @Override
     public void renameSymbol() {
-        if (viewModel.pageProperty().get() == Page.MODEL) {
-            sourceView.openRenameBar();
+        if (viewModel.pageProperty().get() == Page.MODEL && sourceView.isEditable().get()) {
+            sourceView.actions().promptForRename();
         }
     }
 
     @Override
-    public void findStep() {
+    public void goToLineOrStep() {
+        if (viewModel.pageProperty().get() == Page.MODEL) {
+            viewModel
+                    .source()
+                    .displayedFileProperty()
+                    .get()
+                    .ifPresent(_ -> sourceView.actions().promptForLine());
+            return;
+        }
         viewModel.pageProperty().set(Page.TRACE);
         traceViewSupplier.get().focusStepSearch();
     }
 
-    /// Hides the model library sidebar if the window is narrow and the page needs its full
-    /// width. Shows the sidebar again on the Start and Model pages.
+    /// Hides the library if the window is narrow and the page needs its full width, as editing
+    /// does. Shows the library again on the start page, and beside a read-only model.
     private void autoHideLibrary(Page page) {
         var isLibraryVisible = mainSplitPane.getItems().contains(libraryView);
-        if ((page == Page.TRACE
-                        || page == Page.EXPLORE
-                        || page == Page.CLAIMS
-                        || page == Page.CLUSTER)
+        boolean isBrowsing =
+                page == Page.START
+                        || page == Page.MODEL
+                                && viewModel.source().saveLocationProperty().get().isEmpty();
+        if (!isBrowsing
+                && page != Page.SEARCH
                 && isLibraryVisible
                 && mainSplitPane.getWidth() < MIN_WIDTH_FOR_LIBRARY) {
             isLibraryAutoHidden = true;
             toggleLibrary();
-        } else if ((page == Page.START || page == Page.MODEL)
-                && isLibraryAutoHidden
-                && !isLibraryVisible) {
+        } else if (isBrowsing && isLibraryAutoHidden && !isLibraryVisible) {
             toggleLibrary();
         }
     }
@@ -323,7 +341,8 @@ public final class Workbench implements ViewCommands.WindowActions {
                         }
                         case CLAIMS -> claimsPage.get().focus();
                         case SEARCH -> searchPage.get().takeFocus();
-                        case START, MODEL, CLUSTER -> {}
+                        case MODEL -> focusEditor();
+                        case START, CLUSTER -> {}
                     }
                 });
         VBox.setVgrow(pageStack, Priority.ALWAYS);

@@ -4,6 +4,7 @@ import dev.ironwright.invariants.report.Version;
 import dev.ironwright.protocols.generator.project.NewProject;
 import dev.ironwright.protocols.generator.project.ProjectName;
 import dev.ironwright.protocols.generator.project.Template;
+import dev.ironwright.protocols.internal.FileNames;
 import dev.ironwright.workbench.files.ExportWriter;
 import dev.ironwright.workbench.questions.ConfirmationViewModel.Confirmation;
 import dev.ironwright.workbench.questions.ConfirmationViewModel.DialogChoice;
@@ -14,6 +15,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /// Creates a protocol project from a template and opens it.
 final class NewProtocolWizard {
@@ -41,38 +44,59 @@ final class NewProtocolWizard {
                                 List.of(
                                         templateButton("Messages", Template.MESSAGES),
                                         templateButton("Shared variables", Template.SHARED),
-                                        templateButton("Paxos", Template.PAXOS))));
+                                        templateButton("Paxos", Template.PAXOS),
+                                        DialogChoice.nonDestructive(
+                                                "Empty file",
+                                                () -> promptForFolder(this::writeEmptyFile)))));
     }
 
     private DialogChoice templateButton(String label, Template template) {
         return DialogChoice.nonDestructive(
-                label,
-                () ->
-                        choosers.chooseNewFolder("Create a protocol project", "my-protocol")
-                                .ifPresent(folder -> writeProject(folder, template)));
+                label, () -> promptForFolder(folder -> writeProject(folder, template)));
+    }
+
+    private void promptForFolder(Consumer<Path> writer) {
+        try {
+            choosers.chooseNewFolder("Create a protocol project", "my-protocol").ifPresent(writer);
+        } catch (IllegalArgumentException e) {
+            workbench.notices().showInformation(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ProjectName nameOf(Path folder) {
+        return ProjectName.of(String.valueOf(folder.getFileName()));
+    }
+
+    /// Creates a folder with one empty file, or only the file if the path names a Java file.
+    private void writeEmptyFile(Path path) {
+        var file =
+                FileNames.hasExtension(path.toString(), ".java")
+                        ? path
+                        : path.resolve(nameOf(path).className() + ".java");
+        writeAndOpen(Map.of(file, new byte[0]), file);
     }
 
     private void writeProject(Path folder, Template template) {
         try {
-            var projectName = ProjectName.of(String.valueOf(folder.getFileName()));
-            var project = new NewProject(projectName, template, Version.NUMBER);
+            var project = new NewProject(nameOf(folder), template, Version.NUMBER);
             var contentsByPath = new HashMap<Path, byte[]>();
             project.files()
                     .forEach((path, content) -> contentsByPath.put(folder.resolve(path), content));
-            var sourceFile = folder.resolve(project.source());
-            Runnable open = () -> switcher.openWithoutPrompt(sourceFile.toString());
-            workbench
-                    .fileOutputs()
-                    .writeBytes(
-                            contentsByPath,
-                            new ExportWriter.WriteCallbacks(
-                                    () -> switcher.confirmDiscardingEdits(open),
-                                    workbench.notices()::reportError,
-                                    this::promptForTemplate));
-        } catch (IllegalArgumentException e) {
-            workbench.notices().showInformation(String.valueOf(e.getMessage()));
+            writeAndOpen(contentsByPath, folder.resolve(project.source()));
         } catch (IOException e) {
             workbench.notices().reportError(e);
         }
+    }
+
+    private void writeAndOpen(Map<Path, byte[]> contentsByPath, Path sourceFile) {
+        Runnable open = () -> switcher.openWithoutPrompt(sourceFile.toString());
+        workbench
+                .fileOutputs()
+                .writeBytes(
+                        contentsByPath,
+                        new ExportWriter.WriteCallbacks(
+                                () -> switcher.confirmDiscardingEdits(open),
+                                workbench.notices()::reportError,
+                                this::promptForTemplate));
     }
 }

@@ -96,7 +96,7 @@ public final class SaveActions {
     /// Saves a copy of the model, including unsaved edits, and opens it. A model with several
     /// files is copied to a new folder.
     public void saveCopy(FileChoosers choosers) {
-        var files = source.openFilesProperty().get();
+        var files = source.modelFiles();
         if (files.isEmpty()) {
             return;
         }

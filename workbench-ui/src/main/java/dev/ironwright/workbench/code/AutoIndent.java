@@ -4,16 +4,21 @@ import javafx.scene.TraversalDirection;
 import javafx.scene.input.KeyEvent;
 
 import org.fxmisc.richtext.CodeArea;
-import org.fxmisc.richtext.model.TwoDimensional.Bias;
-
-import java.util.stream.Collectors;
 
 /// Indents code in the editor when the user types Enter, Tab or a closing brace.
 final class AutoIndent {
 
-    private static final String INDENT_UNIT = "    ";
+    private static final String INDENT_UNIT = OpenBlock.INDENT_UNIT;
+
+    /// The origin of the white space before the caret. It is unknown once the caret moves on.
+    private enum IndentOrigin {
+        AUTOMATIC,
+        TYPED,
+        UNKNOWN
+    }
 
     private final CodeArea codeArea;
+    private IndentOrigin indentOrigin = IndentOrigin.UNKNOWN;
 
     private AutoIndent(CodeArea codeArea) {
         this.codeArea = codeArea;
@@ -23,7 +28,9 @@ final class AutoIndent {
     static void install(CodeArea codeArea) {
         var autoIndent = new AutoIndent(codeArea);
         codeArea.addEventFilter(KeyEvent.KEY_PRESSED, autoIndent::onKeyPressed);
-        codeArea.addEventHandler(KeyEvent.KEY_TYPED, autoIndent::onKeyTyped);
+        codeArea.addEventFilter(KeyEvent.KEY_TYPED, autoIndent::onKeyTyped);
+        codeArea.caretPositionProperty()
+                .subscribe(_ -> autoIndent.indentOrigin = IndentOrigin.UNKNOWN);
     }
 
     private void onKeyPressed(KeyEvent event) {
@@ -36,9 +43,9 @@ final class AutoIndent {
                                     ? TraversalDirection.PREVIOUS
                                     : TraversalDirection.NEXT);
                 } else if (event.isShiftDown()) {
-                    shiftSelectedLines(false);
+                    SelectedLines.of(codeArea).unindent();
                 } else if (codeArea.getSelectedText().contains("\n")) {
-                    shiftSelectedLines(true);
+                    SelectedLines.of(codeArea).indent();
                 } else {
                     int column = codeArea.getCaretSelectionBind().getStartColumnPosition();
                     codeArea.replaceSelection(
@@ -57,98 +64,58 @@ final class AutoIndent {
     }
 
     private void insertNewline() {
-        int caretOffset = codeArea.getSelection().getStart();
         var text = codeArea.getText();
-        var textBeforeCaret =
-                text.substring(text.lastIndexOf('\n', caretOffset - 1) + 1, caretOffset);
-        var textAfterCaret =
-                text.substring(codeArea.getSelection().getEnd()).lines().findFirst().orElse("");
-        var indent = leadingWhitespace(textBeforeCaret);
-        var afterOpeningBracket = textBeforeCaret.stripTrailing().matches(".*[{(\\[]|.*->");
-        var beforeClosingBracket = textAfterCaret.strip().matches("[})\\]].*");
-        if (afterOpeningBracket && beforeClosingBracket) {
-            codeArea.replaceSelection("\n" + indent + INDENT_UNIT + "\n" + indent);
-            codeArea.moveTo(caretOffset + 1 + indent.length() + INDENT_UNIT.length());
+        int start = codeArea.getSelection().getStart();
+        int end = codeArea.getSelection().getEnd();
+        int lineStart = OpenBlock.lineStart(text, start);
+        var lineBefore = text.substring(lineStart, start);
+        var lineAfter = text.substring(end, OpenBlock.lineEnd(text, end));
+        if (lineBefore.isBlank() && !lineAfter.isBlank()) {
+            codeArea.replaceText(lineStart, end, "\n" + lineBefore);
         } else {
-            codeArea.replaceSelection("\n" + indent + (afterOpeningBracket ? INDENT_UNIT : ""));
+            var block = OpenBlock.atEndOf(text.substring(0, start));
+            boolean closesBlock = lineAfter.strip().startsWith("}");
+            boolean splitsBraces = closesBlock && lineBefore.strip().endsWith("{");
+            var closingLine = "\n" + block.closingIndent();
+            var newLine =
+                    closesBlock && !splitsBraces ? closingLine : "\n" + block.nextLineIndent();
+            int editStart = lineBefore.isBlank() ? lineStart : start;
+            codeArea.replaceText(
+                    editStart,
+                    end + OpenBlock.indentAt(lineAfter, 0).length(),
+                    splitsBraces ? newLine + closingLine : newLine);
+            codeArea.moveTo(editStart + newLine.length());
         }
+        indentOrigin = IndentOrigin.AUTOMATIC;
         codeArea.requestFollowCaret();
     }
 
-    private static String leadingWhitespace(String line) {
-        return line.substring(0, line.length() - line.stripLeading().length());
-    }
-
-    /// Aligns a newly typed closing brace with the line of its opening brace.
+    /// Lets a space directly after Enter replace the automatic indentation, so that text which is
+    /// typed with its own is not indented twice. Aligns any other line's leading closing brace.
     private void onKeyTyped(KeyEvent event) {
-        if (!event.getCharacter().equals("}") || !codeArea.isEditable()) {
+        var character = event.getCharacter();
+        boolean isShortcut = event.isShortcutDown() && !event.isAltDown(); // AltGr is Ctrl+Alt.
+        int caret = codeArea.getCaretPosition();
+        int lineStart = caret - codeArea.getCaretColumn();
+        if (isShortcut
+                || !codeArea.isEditable()
+                || codeArea.getSelection().getLength() > 0
+                || !codeArea.getText(lineStart, caret).isBlank()) {
             return;
         }
-        int lineIndex = codeArea.getCurrentParagraph();
-        var lineText = codeArea.getText(lineIndex);
-        if (lineText.strip().equals("}")) {
-            int closingBraceOffset = codeArea.getAbsolutePosition(lineIndex, lineText.indexOf('}'));
-            int openingOffset = findOpeningBrace(codeArea.getText(), closingBraceOffset);
-            if (openingOffset >= 0) {
-                var text = codeArea.getText();
-                var indent =
-                        leadingWhitespace(
-                                text.substring(
-                                        text.lastIndexOf('\n', openingOffset) + 1,
-                                        openingOffset + 1));
+        if (character.equals(" ") && indentOrigin != IndentOrigin.UNKNOWN) {
+            codeArea.replaceText(
+                    indentOrigin == IndentOrigin.AUTOMATIC ? lineStart : caret, caret, " ");
+            indentOrigin = IndentOrigin.TYPED;
+            event.consume();
+        } else if (character.equals("}") && indentOrigin != IndentOrigin.TYPED) {
+            var textBefore = codeArea.getText(0, caret);
+            if (!JavaTokens.endsInCommentOrString(textBefore)) {
                 codeArea.replaceText(
-                        codeArea.getAbsolutePosition(lineIndex, 0), closingBraceOffset, indent);
+                        lineStart, caret, OpenBlock.atEndOf(textBefore).closingIndent() + "}");
+                codeArea.requestFollowCaret();
+                event.consume();
             }
-        }
-    }
-
-    /// Returns the offset of the opening brace that matches the brace at `closingOffset`, or
-    /// -1 if there is none. Ignores braces in comments and strings.
-    private static int findOpeningBrace(String text, int closingOffset) {
-        var maskedCode = new StringBuilder(text.substring(0, closingOffset));
-        for (var token : JavaTokens.tokenize(maskedCode.toString())) {
-            switch (token.kind()) {
-                case COMMENT, DOC, STRING ->
-                        maskedCode.replace(
-                                token.start(),
-                                token.end(),
-                                " ".repeat(token.end() - token.start()));
-                case NUMBER, ANNOTATION, KEYWORD, TYPE -> {}
-            }
-        }
-        int braceDepth = 1;
-        int offset = maskedCode.length();
-        while (braceDepth > 0 && --offset >= 0) {
-            braceDepth +=
-                    maskedCode.charAt(offset) == '}'
-                            ? 1
-                            : maskedCode.charAt(offset) == '{' ? -1 : 0;
-        }
-        return offset;
-    }
-
-    /// Indents or unindents the selected lines by one level.
-    private void shiftSelectedLines(boolean shiftRight) {
-        var selection = codeArea.getSelection();
-        int firstLine = codeArea.offsetToPosition(selection.getStart(), Bias.Forward).getMajor();
-        int lastLine =
-                Math.max(
-                        firstLine,
-                        codeArea.offsetToPosition(selection.getEnd(), Bias.Backward).getMajor());
-        int startOffset = codeArea.getAbsolutePosition(firstLine, 0);
-        int endOffset =
-                codeArea.getAbsolutePosition(lastLine, codeArea.getParagraphLength(lastLine));
-        var shiftedText =
-                codeArea.getText(startOffset, endOffset)
-                        .lines()
-                        .map(line ->
-                                shiftRight
-                                        ? line.isBlank() ? line : INDENT_UNIT + line
-                                        : line.replaceFirst("^ {1,4}|^\t", ""))
-                        .collect(Collectors.joining("\n"));
-        if (!shiftedText.equals(codeArea.getText(startOffset, endOffset))) {
-            codeArea.replaceText(startOffset, endOffset, shiftedText);
-            codeArea.selectRange(startOffset, startOffset + shiftedText.length());
         }
     }
 }

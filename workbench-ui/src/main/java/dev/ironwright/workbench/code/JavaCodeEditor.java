@@ -20,7 +20,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -74,12 +73,6 @@ public final class JavaCodeEditor extends StackPane {
                 ContextMenuEvent.CONTEXT_MENU_REQUESTED, _ -> codeArea.setContextMenu(menu.get()));
     }
 
-    /// Returns the current offset of a marked location.
-    public Optional<Integer> offsetOfMark(Location location) {
-        return Optional.ofNullable(marks.get(location))
-                .map(mark -> Math.min(mark.start(), codeArea.getLength()));
-    }
-
     /// Replaces the text, and clears the undo history.
     public void loadText(String text) {
         if (!codeArea.getText().equals(text)) {
@@ -91,7 +84,8 @@ public final class JavaCodeEditor extends StackPane {
         }
     }
 
-    /// Replaces only the part of the text that differs, as an edit that can be undone.
+    /// Replaces only the part of the text that differs, as an edit that can be undone. The caret
+    /// stays with its text.
     public void replaceText(String text) {
         var currentText = codeArea.getText();
         int maxCommonLength = Math.min(currentText.length(), text.length());
@@ -108,10 +102,24 @@ public final class JavaCodeEditor extends StackPane {
         }
         if (commonPrefixLength + commonSuffixLength
                 < Math.max(currentText.length(), text.length())) {
+            int caret = codeArea.getCaretPosition();
+            int caretLine = codeArea.getCurrentParagraph();
+            int caretColumn = codeArea.getCaretColumn();
             codeArea.replaceText(
                     commonPrefixLength,
                     currentText.length() - commonSuffixLength,
                     text.substring(commonPrefixLength, text.length() - commonSuffixLength));
+            if (caret <= commonPrefixLength) {
+                codeArea.moveTo(caret);
+            } else if (caret >= currentText.length() - commonSuffixLength) {
+                codeArea.moveTo(caret + text.length() - currentText.length());
+            } else {
+                int line =
+                        new MovedLines(currentText.lines().toList(), text.lines().toList())
+                                        .newLineOf(caretLine + 1)
+                                - 1;
+                codeArea.moveTo(line, Math.min(caretColumn, codeArea.getParagraphLength(line)));
+            }
         }
     }
 
@@ -156,11 +164,15 @@ public final class JavaCodeEditor extends StackPane {
         if (mark == null) {
             jumpTo(Math.max(1, location.line()), Math.max(1, location.column()));
         } else {
-            var position =
-                    codeArea.offsetToPosition(
-                            Math.min(mark.start(), codeArea.getLength()), Bias.Forward);
-            jumpTo(position.getMajor() + 1, position.getMinor() + 1);
+            jumpToOffset(mark.start());
         }
+    }
+
+    /// Puts the caret at an offset and takes the focus.
+    public void jumpToOffset(int offset) {
+        var position =
+                codeArea.offsetToPosition(Math.min(offset, codeArea.getLength()), Bias.Forward);
+        jumpTo(position.getMajor() + 1, position.getMinor() + 1);
     }
 
     /// Highlights these lines, replacing earlier highlights.

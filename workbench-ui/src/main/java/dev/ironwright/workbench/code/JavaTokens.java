@@ -54,6 +54,33 @@ public final class JavaTokens {
 
     private JavaTokens() {}
 
+    /// Returns the text with comments replaced by spaces, and literals by quotation marks. Offsets
+    /// and line breaks are preserved.
+    public static String maskCommentsAndStrings(String text) {
+        var characters = text.toCharArray();
+        for (var token : tokenize(text)) {
+            if (isCommentOrString(token)) {
+                char mask = token.kind() == TokenKind.STRING ? '"' : ' ';
+                for (int i = token.start(); i < token.end(); i++) {
+                    characters[i] = characters[i] == '\n' ? '\n' : mask;
+                }
+            }
+        }
+        return new String(characters);
+    }
+
+    /// Returns true if a character typed after this text would be in a comment or a string.
+    public static boolean endsInCommentOrString(String text) {
+        return !maskCommentsAndStrings(text + ";").endsWith(";");
+    }
+
+    private static boolean isCommentOrString(Token token) {
+        return switch (token.kind()) {
+            case COMMENT, DOC, STRING -> true;
+            case NUMBER, ANNOTATION, KEYWORD, TYPE -> false;
+        };
+    }
+
     /// Returns the tokens in source order. Text between them is not highlighted.
     public static List<Token> tokenize(String text) {
         var tokens = new ArrayList<Token>();

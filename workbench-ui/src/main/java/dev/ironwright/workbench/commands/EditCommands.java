@@ -27,7 +27,7 @@ public final class EditCommands {
     private final ObservableValue<Node> focusOwner;
     private final List<Command> historyCommands;
     private final List<Command> clipboardCommands;
-    private final Command importClass;
+    private final CodeCommands codeCommands;
 
     /// @param windowRoot the root of the window's nodes
     public EditCommands(WorkbenchViewModel workbench, SourceView sourceView, Node windowRoot) {
@@ -61,45 +61,56 @@ public final class EditCommands {
                                 Feather.ALIGN_JUSTIFY,
                                 TextOperation.SELECT_ALL,
                                 "Shortcut+A"));
-        var saveLocation = workbench.source().saveLocationProperty();
-        importClass =
-                new Command(
-                        "Import the missing class",
-                        Feather.DOWNLOAD,
-                        List.of("Alt+Enter"),
-                        isOnPage(Page.MODEL)
-                                .and(
-                                        Bindings.createBooleanBinding(
-                                                () -> saveLocation.get().isPresent(),
-                                                saveLocation)),
-                        sourceView::importMissingClass);
+        codeCommands = new CodeCommands(workbench, sourceView);
         windowRoot.addEventHandler(EditSourceEvent.TYPE, this::showInEditor);
     }
 
-    /// Returns the sections that the Edit menu and the editor's context menu share.
+    /// Returns the sections of the editor's context menu.
     ///
     /// @param sourceCommands the commands that find, replace and rename
-    public List<List<Command>> editorSections(List<Command> sourceCommands) {
-        return List.of(historyCommands, clipboardCommands, sourceCommands, List.of(importClass));
+    public List<List<Command>> contextMenuSections(List<Command> sourceCommands) {
+        return List.of(
+                historyCommands,
+                clipboardCommands,
+                sourceCommands,
+                List.of(createDefinitionCommand()),
+                codeCommands.assistanceCommands());
     }
 
-    /// Creates the command that shows the code of the trace's selected step in the editor.
-    Command createEditStepCommand() {
+    List<List<Command>> menuSections(ViewCommands viewCommands) {
+        return List.of(
+                historyCommands,
+                clipboardCommands,
+                viewCommands.editCommands(),
+                List.of(createDefinitionCommand()),
+                viewCommands.findCommands());
+    }
+
+    CodeCommands codeCommands() {
+        return codeCommands;
+    }
+
+    /// Creates the command that shows the declaration of the name at the caret, or the code of
+    /// the trace's selected step.
+    private Command createDefinitionCommand() {
         var codeLocation = workbench.trace().codeViewModel().modelCodeLocationProperty();
+        var hasStepCode =
+                Bindings.createBooleanBinding(
+                        () -> codeLocation.get() instanceof StepCodeLocation.Available,
+                        codeLocation);
+        var isEditorShown = codeCommands.isEditorShown();
         return new Command(
-                "Edit the step's code",
+                "Go to the definition",
                 Feather.EDIT,
                 List.of("F12"),
-                isOnPage(Page.TRACE)
-                        .and(
-                                Bindings.createBooleanBinding(
-                                        () ->
-                                                codeLocation.get()
-                                                        instanceof StepCodeLocation.Available,
-                                        codeLocation)),
+                isOnPage(Page.TRACE).and(hasStepCode).or(isEditorShown),
                 () -> {
-                    if (codeLocation.get() instanceof StepCodeLocation.Available(_, var span)) {
-                        showInEditor(new EditSourceEvent(span.file(), span.firstLine()));
+                    if (isEditorShown.get()) {
+                        sourceView.actions().goToDefinition();
+                    } else if (codeLocation.get() instanceof StepCodeLocation.Available code) {
+                        showInEditor(
+                                new EditSourceEvent(
+                                        code.sourceSpan().file(), code.sourceSpan().firstLine()));
                     }
                 });
     }

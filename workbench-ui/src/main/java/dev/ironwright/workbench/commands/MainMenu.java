@@ -16,25 +16,15 @@ import java.util.List;
 public final class MainMenu extends MenuBar {
 
     private final List<Command> menuCommands = new ArrayList<>();
+    private boolean wasAltPressedLast;
 
     public MainMenu(WorkbenchCommands commands, EditCommands editCommands) {
         setUseSystemMenuBar(true);
         setMinWidth(USE_PREF_SIZE);
-        var fileCommands = commands.fileCommands();
         var runCommands = commands.runCommands();
         var modelCommands = commands.modelCommands();
         var viewCommands = commands.viewCommands();
-        addMenu(
-                "_File",
-                List.of(
-                        List.of(
-                                fileCommands.newProtocol(),
-                                fileCommands.openFile(),
-                                fileCommands.openFolder()),
-                        List.of(fileCommands.save(), fileCommands.saveCopy()),
-                        List.of(fileCommands.saveTrace(), fileCommands.compareWithStoredTrace()),
-                        List.of(modelCommands.generateCode()),
-                        List.of(viewCommands.closeWindow())));
+        addFileMenu(commands, editCommands.codeCommands().newFile());
         addEditMenu(editCommands, viewCommands);
         addMenu(
                 "_View",
@@ -75,21 +65,41 @@ public final class MainMenu extends MenuBar {
         addMenu("_Help", List.of(List.of(modelCommands.openManual())));
     }
 
+    private void addFileMenu(WorkbenchCommands commands, Command newFile) {
+        var fileCommands = commands.fileCommands();
+        addMenu(
+                "_File",
+                List.of(
+                        List.of(
+                                fileCommands.newProtocol(),
+                                newFile,
+                                fileCommands.openFile(),
+                                fileCommands.openFolder()),
+                        List.of(fileCommands.save(), fileCommands.saveCopy()),
+                        List.of(fileCommands.saveTrace(), fileCommands.compareWithStoredTrace()),
+                        List.of(commands.modelCommands().generateCode()),
+                        List.of(commands.viewCommands().closeWindow())));
+    }
+
     private void addEditMenu(EditCommands editCommands, ViewCommands viewCommands) {
-        var sections = new ArrayList<>(editCommands.editorSections(viewCommands.editCommands()));
-        sections.add(List.of(editCommands.createEditStepCommand()));
-        sections.add(viewCommands.findCommands());
-        addMenu("_Edit", sections);
+        addMenu("_Edit", editCommands.menuSections(viewCommands));
+        var codeCommands = new ArrayList<>(editCommands.codeCommands().assistanceCommands());
+        codeCommands.addAll(editCommands.codeCommands().fileSwitchCommands());
+        addSubmenu("Code", codeCommands);
     }
 
     /// Registers all shortcuts, including the alternatives that the menus do not show.
     public void installShortcuts(Scene scene) {
         menuCommands.forEach(command -> command.installShortcuts(scene));
         // JavaFX would let Alt activate a hidden menu bar, which then captures the arrow keys.
+        // It would also activate the bar after a shortcut with Alt that a control has consumed.
+        scene.addEventFilter(
+                KeyEvent.KEY_PRESSED, event -> wasAltPressedLast = event.getCode() == KeyCode.ALT);
         scene.addEventFilter(
                 KeyEvent.KEY_RELEASED,
                 event -> {
-                    if (event.getCode() == KeyCode.ALT && !getParent().isVisible()) {
+                    if (event.getCode() == KeyCode.ALT
+                            && !(wasAltPressedLast && getParent().isVisible())) {
                         event.consume();
                     }
                 });

@@ -25,7 +25,7 @@ public record ViewCommands(
 
         void renameSymbol();
 
-        void findStep();
+        void goToLineOrStep();
 
         void searchLibrary();
 
@@ -60,10 +60,10 @@ public record ViewCommands(
         var findCommands =
                 List.of(
                         new Command(
-                                "Find a step of the trace",
+                                "Go to a line or step",
                                 Feather.HASH,
                                 List.of("Shortcut+G"),
-                                windowActions::findStep),
+                                windowActions::goToLineOrStep),
                         new Command(
                                 "Search the library",
                                 Feather.BOOK,

@@ -213,7 +213,7 @@ public record WorkbenchCommands(
             Command showClaimsPage,
             Command showClusterPage) {
 
-        public static PageCommands of(WorkbenchViewModel workbench) {
+        public static PageCommands of(WorkbenchViewModel workbench, Runnable focusEditor) {
             return new PageCommands(
                     pageCommand(
                             workbench, "Start page", Feather.HOME, "Shortcut+Shift+H", Page.START),
@@ -221,7 +221,10 @@ public record WorkbenchCommands(
                             "Model",
                             Feather.FILE_TEXT,
                             List.of("Shortcut+1"),
-                            () -> workbench.course().showModelPage()),
+                            () -> {
+                                workbench.course().showModelPage();
+                                focusEditor.run();
+                            }),
                     pageCommand(workbench, "Search", Feather.ACTIVITY, "Shortcut+2", Page.SEARCH),
                     pageCommand(workbench, "Trace", Feather.GIT_COMMIT, "Shortcut+3", Page.TRACE),
                     pageCommand(workbench, "Explore", Feather.COMPASS, "Shortcut+4", Page.EXPLORE),

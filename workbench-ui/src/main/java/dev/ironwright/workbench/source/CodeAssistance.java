@@ -1,10 +1,9 @@
 package dev.ironwright.workbench.source;
 
-import dev.ironwright.protocols.loader.Completion;
 import dev.ironwright.protocols.loader.EditedSources;
-import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Renaming;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.workbench.code.Word;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
@@ -14,40 +13,69 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Provides error checking, completion and renaming across the open files and the model's other
-/// sources.
+/// Runs the compiler on the editor's text, for error checking, completion, look-ups and renaming.
 final class CodeAssistance {
 
-    private final OpenFiles openFileSet;
+    private final OpenFiles openFiles;
     private final Threads threads;
-    private final BackgroundJob<Void> completionJob;
     private final BackgroundJob<Void> errorCheckJob;
-    private Optional<Loaded> lastCompiledModel = Optional.empty();
 
-    CodeAssistance(OpenFiles openFileSet, Threads threads) {
-        this.openFileSet = openFileSet;
+    /// A function of all sources, and of the one that is being edited.
+    @FunctionalInterface
+    interface Query<T> {
+        T evaluate(List<SourceFile> sources, SourceFile editedSource);
+    }
+
+    /// Evaluates queries in the background, and delivers only the latest one's result. They run one
+    /// at a time and stale ones are skipped, so that fast typing cannot overload the machine.
+    final class QueryRunner {
+        private final BackgroundJob<Void> job = new BackgroundJob<>(threads);
+
+        /// @param text replaces the file's text in this query
+        <T> void start(OpenFile file, String text, Query<T> query, Consumer<T> onResult) {
+            var editedSource = new SourceFile(file.name(), text);
+            var otherSources =
+                    sourcesOf(openFiles.modelFiles()).stream()
+                            .filter(source -> !source.name().equals(file.name()));
+            var sources = Stream.concat(Stream.of(editedSource), otherSources).toList();
+            cancel();
+            job.<Optional<T>>start(
+                    (control, _) -> {
+                        synchronized (this) {
+                            return control.stopped()
+                                    ? Optional.empty()
+                                    : Optional.of(query.evaluate(sources, editedSource));
+                        }
+                    },
+                    _ -> {},
+                    result -> result.ifPresent(onResult),
+                    // The compiler may fail on incomplete code.
+                    _ -> {});
+        }
+
+        void cancel() {
+            job.discardRun();
+        }
+    }
+
+    CodeAssistance(OpenFiles openFiles, Threads threads) {
+        this.openFiles = openFiles;
         this.threads = threads;
-        completionJob = new BackgroundJob<>(threads);
         errorCheckJob = new BackgroundJob<>(threads);
     }
 
-    void setCompiledModel(Loaded loadedModel) {
-        lastCompiledModel = Optional.of(loadedModel);
-    }
-
-    /// Discards the compiled model when another one is opened.
-    void reset() {
-        lastCompiledModel = Optional.empty();
+    QueryRunner newQueryRunner() {
+        return new QueryRunner();
     }
 
     /// Compiles the editor's text without saving it. The result is discarded if the text changes
     /// in the meantime.
     void requestDiagnostics(List<Path> classPath, Consumer<List<SourceDiagnostic>> onDiagnostics) {
-        var sources = editedSourceFiles();
+        var sources = sourcesOf(openFiles.modelFiles());
         errorCheckJob.start(
                 () -> SourceDiagnostic.allOf(EditedSources.compile(sources, classPath)),
                 diagnostics -> {
-                    if (sources.equals(editedSourceFiles())) {
+                    if (sources.equals(sourcesOf(openFiles.modelFiles()))) {
                         onDiagnostics.accept(diagnostics);
                     }
                 },
@@ -59,20 +87,6 @@ final class CodeAssistance {
         errorCheckJob.discardRun();
     }
 
-    /// Computes the completions at the caret.
-    void requestCompletions(
-            OpenFile file, int caretOffset, Consumer<List<Completion>> onCompletions) {
-        var sources = allSourceFiles();
-        completionJob.start(
-                () -> Completion.at(sources, sourceOf(file, sources), caretOffset),
-                onCompletions,
-                _ -> {});
-    }
-
-    void cancelCompletion() {
-        completionJob.discardRun();
-    }
-
     /// Renames the symbol at an offset in all open files.
     ///
     /// @param onError receives the reason if the rename is rejected
@@ -82,51 +96,32 @@ final class CodeAssistance {
             String newName,
             Runnable onRenamed,
             Consumer<String> onError) {
-        var sources = allSourceFiles();
-        var originalText = sourceOf(file, sources).text();
+        var oldName = Word.at(file.textProperty().get(), offset).text();
+        var modelFiles = openFiles.modelFiles();
+        var files =
+                openFiles.filesProperty().get().stream()
+                        .filter(it ->
+                                modelFiles.contains(it)
+                                        || it.textProperty().get().contains(oldName))
+                        .toList();
+        var sources = sourcesOf(files);
         threads.submit(
-                () -> Renaming.rename(sources, sourceOf(file, sources), offset, newName),
+                () -> Renaming.rename(sources, sources.get(files.indexOf(file)), offset, newName),
                 renamedSources -> {
-                    var openFiles = openFileSet.filesProperty().get();
-                    var otherFiles =
-                            renamedSources.subList(openFiles.size(), renamedSources.size());
-                    if (!file.textProperty().get().equals(originalText)) {
-                        onError.accept("The file changed during the rename. Try again.");
-                    } else if (otherFiles.equals(
-                            sources.subList(openFiles.size(), sources.size()))) {
-                        for (int i = 0; i < openFiles.size(); i++) {
-                            openFiles.get(i).textProperty().set(renamedSources.get(i).text());
-                        }
-                        onRenamed.run();
-                    } else {
-                        onError.accept(
-                                "Other files use this name. Open their folder to rename it.");
+                    if (!sources.equals(sourcesOf(files))) {
+                        onError.accept("A file changed during the rename. Try again.");
+                        return;
                     }
+                    for (int i = 0; i < files.size(); i++) {
+                        files.get(i).textProperty().set(renamedSources.get(i).text());
+                    }
+                    onRenamed.run();
                 },
                 failure -> onError.accept(String.valueOf(failure.getMessage())));
     }
 
-    private static SourceFile sourceOf(OpenFile file, List<SourceFile> sources) {
-        return sources.stream()
-                .filter(it -> it.name().equals(file.name()))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /// Returns all source files of the model. Files that are open in the editor come first,
-    /// and include their unsaved edits.
-    private List<SourceFile> allSourceFiles() {
-        var openFiles = openFileSet.filesProperty().get();
-        var openFileNames = openFiles.stream().map(OpenFile::name).toList();
-        var unopenedFiles =
-                lastCompiledModel.stream()
-                        .flatMap(it -> it.sources().files().stream())
-                        .filter(it -> !openFileNames.contains(it.name()));
-        return Stream.concat(editedSourceFiles().stream(), unopenedFiles).toList();
-    }
-
-    private List<SourceFile> editedSourceFiles() {
-        return openFileSet.filesProperty().get().stream()
+    private static List<SourceFile> sourcesOf(List<OpenFile> files) {
+        return files.stream()
                 .map(it -> new SourceFile(it.name(), it.textProperty().get()))
                 .toList();
     }

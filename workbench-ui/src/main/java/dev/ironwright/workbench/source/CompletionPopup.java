@@ -2,7 +2,7 @@ package dev.ironwright.workbench.source;
 
 import dev.ironwright.protocols.loader.Completion;
 import dev.ironwright.protocols.loader.Completion.Call;
-import dev.ironwright.workbench.code.ImportInsertion;
+import dev.ironwright.workbench.code.Word;
 import dev.ironwright.workbench.controls.Panes;
 
 import javafx.application.Platform;
@@ -20,9 +20,8 @@ import javafx.scene.layout.VBox;
 import org.fxmisc.richtext.CodeArea;
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.Consumer;
 
 /// The code completion popup, with the selected proposal's documentation. The editor keeps the
 /// keyboard focus while it is open.
@@ -30,18 +29,21 @@ final class CompletionPopup extends VBox {
 
     private static final double ROW_HEIGHT = 24;
     private static final double POPUP_WIDTH = 560;
-    private static final double DOC_LABEL_HEIGHT = 92;
+    private static final int MAX_ROW_LENGTH = 70;
     private static final int MAX_VISIBLE_ROWS = 9;
 
-    private final SourceViewModel viewModel;
-    private final ListView<Completion> listView = new ListView<>();
-    private final Label documentationLabel = new Label();
-    private @Nullable CodeArea activeEditor;
-    private List<Completion> proposals = List.of();
-    private int prefixStartOffset;
+    /// A row of the list, and the edit that choosing it makes.
+    record Proposal(Completion completion, Runnable insert) {}
 
-    CompletionPopup(SourceViewModel viewModel) {
-        this.viewModel = viewModel;
+    private final ListView<Proposal> listView = new ListView<>();
+    private final DocumentationPane documentation = new DocumentationPane();
+    private @Nullable CodeArea activeEditor;
+    private List<Proposal> proposals = List.of();
+    private int prefixStartOffset;
+    private @Nullable String listedPrefix;
+    private boolean isUserChoosing;
+
+    CompletionPopup() {
         setId("completions");
         getStyleClass().add("completions");
         setManaged(false);
@@ -52,63 +54,72 @@ final class CompletionPopup extends VBox {
         listView.setOnMouseClicked(_ -> insertSelectedProposal());
         listView.setPrefHeight(0);
         setVgrow(listView, Priority.ALWAYS);
-        documentationLabel.getStyleClass().add("completion-doc");
-        documentationLabel.setWrapText(true);
-        documentationLabel.setAlignment(Pos.TOP_LEFT);
-        // A fixed height keeps the list still while the selection moves.
-        documentationLabel.setMinHeight(DOC_LABEL_HEIGHT);
-        documentationLabel.setMaxSize(Double.MAX_VALUE, DOC_LABEL_HEIGHT);
-        documentationLabel
-                .textProperty()
-                .bind(
-                        listView.getSelectionModel()
-                                .selectedItemProperty()
-                                .map(Completion::doc)
-                                .orElse(""));
-        getChildren().addAll(listView, documentationLabel);
+        documentation.setMinHeight(USE_PREF_SIZE);
+        listView.getSelectionModel().selectedItemProperty().subscribe(this::showDocumentation);
+        getChildren().addAll(listView, documentation);
     }
 
-    /// Shows completions in this editor after a dot or Ctrl+Space.
-    void attachTo(CodeArea editor, OpenFile file) {
+    private void showDocumentation(@Nullable Proposal proposal) {
+        if (proposal == null) {
+            documentation.show("", "");
+        } else {
+            var completion = proposal.completion();
+            var signature =
+                    completion.name()
+                            + (completion.call() == Call.NONE ? " " : "")
+                            + completion.detail();
+            documentation.show(
+                    signature.length() > MAX_ROW_LENGTH ? signature : "", completion.doc());
+        }
+        moveToCaret();
+    }
+
+    /// Lets an editor's keys and caret control the popup.
+    ///
+    /// @param cancelRequest discards proposals that are still being computed
+    void attachTo(CodeArea editor, Runnable cancelRequest) {
         // On the parent, so that Enter and Tab reach the popup before they indent the text.
         editor.getParent()
-                .addEventFilter(KeyEvent.KEY_PRESSED, event -> onKeyPressed(event, editor, file));
-        editor.addEventHandler(
-                KeyEvent.KEY_TYPED,
-                event -> {
-                    if (event.getCharacter().equals(".") && editor.isEditable()) {
-                        requestProposals(editor, file);
-                    }
-                });
+                .addEventFilter(
+                        KeyEvent.KEY_PRESSED,
+                        event -> {
+                            if (event.getCode() == KeyCode.ESCAPE) {
+                                cancelRequest.run();
+                            }
+                            onKeyPressed(event);
+                        });
+        // The caret moves before the text has changed.
         editor.caretPositionProperty()
-                .addListener((_, _, _) -> {
-                    if (isVisible()) {
-                        // The caret moves before the text has changed.
-                        Platform.runLater(() -> filterByPrefix(editor.getCaretPosition()));
-                    }
-                });
-        editor.focusedProperty()
-                .subscribe(isFocused -> {
-                    if (!isFocused) {
-                        hide();
-                    }
-                });
+                .addListener((_, _, _) -> Platform.runLater(this::filterByPrefix));
+        editor.focusedProperty().subscribe(_ -> hide());
     }
 
-    private void onKeyPressed(KeyEvent event, CodeArea editor, OpenFile file) {
-        if (event.isControlDown() && event.getCode() == KeyCode.SPACE) {
-            if (editor.isEditable()) {
-                requestProposals(editor, file);
-            }
-            event.consume();
+    /// Lists proposals for the word that starts at an offset, unless the caret has left it.
+    ///
+    /// @param isRequested false if the popup opens by itself, after a dot
+    void show(CodeArea editor, int wordStart, List<Proposal> newProposals, boolean isRequested) {
+        if (editor.isFocused()) {
+            activeEditor = editor;
+            prefixStartOffset = wordStart;
+            proposals = newProposals;
+            isUserChoosing = isRequested;
+            listedPrefix = null;
+            filterByPrefix();
+        }
+    }
+
+    private void onKeyPressed(KeyEvent event) {
+        filterByPrefix();
+        if (!isVisible()) {
             return;
         }
-        if (!isVisible()) {
+        if (event.getCode() == KeyCode.ENTER && (event.isShortcutDown() || isEnterALineBreak())) {
+            hide();
             return;
         }
         int selectedIndex = listView.getSelectionModel().getSelectedIndex();
         switch (event.getCode()) {
-            case UP -> selectProposal(selectedIndex - 1);
+            case UP -> selectProposal(Math.max(0, selectedIndex) - 1);
             case DOWN -> selectProposal(selectedIndex + 1);
             case ENTER, TAB -> insertSelectedProposal();
             case ESCAPE -> hide();
@@ -119,7 +130,18 @@ final class CompletionPopup extends VBox {
         event.consume();
     }
 
+    /// Returns true if the user ignores the popup, and has typed either no name or a whole one.
+    private boolean isEnterALineBreak() {
+        return !isUserChoosing
+                && (listView.getSelectionModel().isEmpty()
+                        || listView.getItems().stream()
+                                .map(Proposal::completion)
+                                .anyMatch(it ->
+                                        it.call() == Call.NONE && it.name().equals(listedPrefix)));
+    }
+
     private void selectProposal(int index) {
+        isUserChoosing = true;
         int selectedIndex = Math.floorMod(index, listView.getItems().size());
         listView.getSelectionModel().select(selectedIndex);
         listView.scrollTo(
@@ -129,111 +151,36 @@ final class CompletionPopup extends VBox {
                         selectedIndex));
     }
 
-    private void requestProposals(CodeArea editor, OpenFile file) {
-        int caretOffset = editor.getCaretPosition();
-        viewModel
-                .codeAssistance()
-                .requestCompletions(
-                        file,
-                        caretOffset,
-                        completions -> {
-                            if (editor.isFocused()) {
-                                activeEditor = editor;
-                                proposals = completions;
-                                prefixStartOffset = wordStart(editor.getText(), caretOffset);
-                                filterByPrefix(editor.getCaretPosition());
-                            }
-                        });
-    }
-
-    /// Imports the class whose name is at an offset. Lists the candidates if there are several.
-    ///
-    /// @param onNotFound receives the explanation if there is none
-    void importClassAt(CodeArea editor, OpenFile file, int offset, Consumer<String> onNotFound) {
-        var text = editor.getText();
-        int nameStart = wordStart(text, offset);
-        int nameEnd = wordEnd(text, offset);
-        var className = text.substring(nameStart, nameEnd);
-        viewModel
-                .codeAssistance()
-                .requestCompletions(
-                        file,
-                        nameEnd,
-                        completions -> {
-                            if (!editor.getText().equals(text)) {
-                                return;
-                            }
-                            var candidates =
-                                    completions.stream()
-                                            .filter(it ->
-                                                    it.name().equals(className)
-                                                            && !it.requiredImport().isEmpty())
-                                            .toList();
-                            if (candidates.isEmpty()) {
-                                onNotFound.accept(
-                                        className.isEmpty()
-                                                ? "Put the caret on the name of the class to"
-                                                        + " import."
-                                                : "There is no class named %s that needs an import."
-                                                        .formatted(className));
-                            } else if (candidates.size() == 1) {
-                                var insertion =
-                                        ImportInsertion.of(
-                                                text, candidates.getFirst().requiredImport());
-                                int caretOffset = editor.getCaretPosition();
-                                editor.insertText(insertion.offset(), insertion.text());
-                                editor.moveTo(
-                                        caretOffset < insertion.offset()
-                                                ? caretOffset
-                                                : caretOffset + insertion.text().length());
-                            } else {
-                                editor.moveTo(nameEnd);
-                                activeEditor = editor;
-                                proposals = candidates;
-                                prefixStartOffset = nameStart;
-                                filterByPrefix(nameEnd);
-                            }
-                        });
-    }
-
-    private static int wordEnd(String text, int caretOffset) {
-        int endOffset = caretOffset;
-        while (endOffset < text.length()
-                && Character.isJavaIdentifierPart(text.charAt(endOffset))) {
-            endOffset++;
-        }
-        return endOffset;
-    }
-
-    private static int wordStart(String text, int caretOffset) {
-        int startOffset = Math.min(caretOffset, text.length());
-        while (startOffset > 0 && Character.isJavaIdentifierPart(text.charAt(startOffset - 1))) {
-            startOffset--;
-        }
-        return startOffset;
-    }
-
-    /// Lists the proposals that start with the typed prefix. Hides the popup if there are
-    /// none, or if the caret has left the word.
-    private void filterByPrefix(int caretOffset) {
+    /// Lists the proposals that start with the typed prefix, an exact match first. Hides the popup
+    /// if there are none, or if the caret has left the word.
+    private void filterByPrefix() {
         var editor = activeEditor;
         if (editor == null
-                || caretOffset < prefixStartOffset
-                || wordStart(editor.getText(), caretOffset) != prefixStartOffset) {
+                || Word.at(editor.getText(), editor.getCaretPosition()).start()
+                        != prefixStartOffset) {
             hide();
             return;
         }
-        var typedPrefix = editor.getText(prefixStartOffset, caretOffset).toLowerCase(Locale.ROOT);
-        var matchingProposals =
+        var prefix = editor.getText(prefixStartOffset, editor.getCaretPosition());
+        if (prefix.equals(listedPrefix)) {
+            return;
+        }
+        listedPrefix = prefix;
+        var matches =
                 proposals.stream()
-                        .filter(it -> it.name().toLowerCase(Locale.ROOT).startsWith(typedPrefix))
+                        .filter(it ->
+                                it.completion()
+                                        .name()
+                                        .regionMatches(true, 0, prefix, 0, prefix.length()))
+                        .sorted(Comparator.comparing(it -> !it.completion().name().equals(prefix)))
                         .toList();
-        listView.getItems().setAll(matchingProposals);
-        listView.getSelectionModel().select(0);
+        listView.getItems().setAll(matches);
+        listView.getSelectionModel().clearSelection();
+        if (isUserChoosing || !prefix.isEmpty()) {
+            listView.getSelectionModel().selectFirst();
+        }
         listView.scrollTo(0);
-        Panes.setShown(
-                documentationLabel, matchingProposals.stream().anyMatch(it -> !it.doc().isEmpty()));
-        setVisible(!matchingProposals.isEmpty());
+        setVisible(!matches.isEmpty());
         moveToCaret();
     }
 
@@ -250,7 +197,8 @@ final class CompletionPopup extends VBox {
     private void positionPopup(Bounds caretScreenBounds) {
         var caretBounds = getParent().screenToLocal(caretScreenBounds);
         var availableBounds = getParent().getLayoutBounds();
-        double nonListHeight = 4 + (documentationLabel.isVisible() ? DOC_LABEL_HEIGHT : 0);
+        double nonListHeight =
+                4 + documentation.prefHeight(Math.min(POPUP_WIDTH, availableBounds.getWidth()) - 2);
         int desiredRowCount = Math.clamp(listView.getItems().size(), 1, MAX_VISIBLE_ROWS);
         int rowsBelow =
                 Math.clamp(
@@ -278,54 +226,29 @@ final class CompletionPopup extends VBox {
     }
 
     private void hide() {
-        viewModel.codeAssistance().cancelCompletion();
+        activeEditor = null;
         setVisible(false);
     }
 
     private void insertSelectedProposal() {
-        var chosenProposal = listView.getSelectionModel().getSelectedItem();
-        var editor = activeEditor;
+        var proposal =
+                listView.getItems()
+                        .get(Math.max(0, listView.getSelectionModel().getSelectedIndex()));
         hide();
-        if (chosenProposal == null || editor == null) {
-            return;
-        }
-        int caretOffset = editor.getCaretPosition();
-        var hasParentheses = editor.getText().startsWith("(", caretOffset);
-        var parentheses = chosenProposal.call() == Call.NONE || hasParentheses ? "" : "()";
-        var insertedText = chosenProposal.name() + parentheses;
-        if (chosenProposal.requiredImport().isEmpty()) {
-            editor.replaceText(prefixStartOffset, caretOffset, insertedText);
-        } else {
-            replaceAndImport(editor, insertedText, chosenProposal.requiredImport());
-        }
-        if (chosenProposal.call() == Call.WITH_ARGUMENTS && !hasParentheses) {
-            editor.moveTo(editor.getCaretPosition() - 1);
-        }
-        editor.requestFocus();
+        proposal.insert().run();
     }
 
-    /// Completes the name before the caret and adds its import, as one edit that can be undone.
-    private void replaceAndImport(CodeArea editor, String className, String qualifiedName) {
-        var insertion = ImportInsertion.of(editor.getText(0, prefixStartOffset), qualifiedName);
-        int caretOffset = editor.getCaretPosition();
-        editor.createMultiChange(2)
-                .replaceTextAbsolutely(prefixStartOffset, caretOffset, className)
-                .insertTextAbsolutely(insertion.offset(), insertion.text())
-                .commit();
-        editor.moveTo(prefixStartOffset + insertion.text().length() + className.length());
-    }
-
-    private static final class CompletionCell extends ListCell<Completion> {
+    private static final class CompletionCell extends ListCell<Proposal> {
 
         private CompletionCell() {
             setPrefWidth(0);
         }
 
         @Override
-        protected void updateItem(@Nullable Completion completion, boolean isEmpty) {
-            super.updateItem(completion, isEmpty);
+        protected void updateItem(@Nullable Proposal proposal, boolean isEmpty) {
+            super.updateItem(proposal, isEmpty);
             setText(null);
-            setGraphic(isEmpty || completion == null ? null : createRow(completion));
+            setGraphic(isEmpty || proposal == null ? null : createRow(proposal.completion()));
         }
 
         private static HBox createRow(Completion completion) {

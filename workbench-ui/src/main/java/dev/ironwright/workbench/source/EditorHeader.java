@@ -4,29 +4,44 @@ import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
 
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.util.StringConverter;
 
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /// The editor's header: the file selector and the edited, read-only and compilation indicators.
 final class EditorHeader extends HBox {
 
+    /// The room for tabs, in characters. A drop-down list replaces tabs that need more.
+    private static final int MAX_TABS_LENGTH = 56;
+
     private final SourceViewModel viewModel;
+    private final Runnable focusEditor;
+    private final HBox fileTabs = new HBox(2);
     private final Label fileNameLabel = new Label();
     private final Label editedBadge = new Label("edited");
     private final ComboBox<OpenFile> fileSelector = new ComboBox<>();
 
-    EditorHeader(SourceViewModel viewModel, Runnable onSaveCopy) {
+    EditorHeader(
+            SourceViewModel viewModel,
+            Runnable onSaveCopy,
+            Runnable onNewFile,
+            Runnable focusEditor) {
         this.viewModel = viewModel;
+        this.focusEditor = focusEditor;
         getStyleClass().add("pane-head");
         setAlignment(Pos.CENTER_LEFT);
         fileNameLabel.getStyleClass().add("file-name");
@@ -41,11 +56,15 @@ final class EditorHeader extends HBox {
         statusLabel.getStyleClass().add("badge-quiet");
         statusLabel
                 .textProperty()
-                .bind(viewModel.compilationStateProperty().map(EditorHeader::statusText));
+                .bind(
+                        Bindings.createStringBinding(
+                                this::statusText,
+                                viewModel.compilationStateProperty(),
+                                viewModel.hasUnsavedChangesProperty()));
         Buttons.setHelpText(fileSelector, "Select the file to edit");
         configureFileSelector();
-        viewModel.openFilesProperty().subscribe(this::showFiles);
-        viewModel.displayedFileProperty().subscribe(this::showFileName);
+        viewModel.openFilesProperty().subscribe(_ -> showFiles());
+        viewModel.displayedFileProperty().subscribe(_ -> showFiles());
         viewModel
                 .hasUnsavedChangesProperty()
                 .subscribe(hasUnsavedChanges -> Panes.setShown(editedBadge, hasUnsavedChanges));
@@ -58,8 +77,11 @@ final class EditorHeader extends HBox {
         Panes.addWhenShown(
                 this,
                 fileNameLabel,
+                fileTabs,
                 fileSelector,
+                createNewFileButton(onNewFile),
                 editedBadge,
+                createUnusedBadge(),
                 statusLabel,
                 Panes.spacer(),
                 readOnlyBadge,
@@ -74,20 +96,22 @@ final class EditorHeader extends HBox {
         Panes.setShown(saveCopyLink, isReadOnly);
     }
 
-    private static String statusText(CompilationState state) {
-        return switch (state) {
+    private String statusText() {
+        return switch (viewModel.compilationStateProperty().get()) {
             case CompilationState.NoModel _, CompilationState.Ready _ -> "";
             case CompilationState.Compiling _ -> "compiling…";
-            case CompilationState.LoadFailed _ -> "does not compile";
+            case CompilationState.LoadFailed _ ->
+                    viewModel.hasUnsavedChangesProperty().get() ? "" : "does not compile";
         };
     }
 
     private void configureFileSelector() {
+        fileSelector.setOnHidden(_ -> focusEditor.run());
         fileSelector.setConverter(
                 new StringConverter<>() {
                     @Override
                     public String toString(@Nullable OpenFile file) {
-                        return file == null ? "" : file.shortName();
+                        return file == null ? "" : labelOf(file);
                     }
 
                     @Override
@@ -102,14 +126,75 @@ final class EditorHeader extends HBox {
                                 .ifPresent(file -> viewModel.showFile(file.name())));
     }
 
-    private void showFiles(List<OpenFile> files) {
-        fileSelector.getItems().setAll(files);
-        Panes.setShown(fileSelector, files.size() > 1);
-        Panes.setShown(fileNameLabel, files.size() <= 1);
+    private Button createNewFileButton(Runnable onNewFile) {
+        var button = Buttons.iconButton(Feather.PLUS, "New file (Ctrl+Shift+N)", onNewFile);
+        button.setId("new-file");
+        button.disableProperty().bind(viewModel.displayedFileProperty().map(Optional::isEmpty));
+        viewModel
+                .saveLocationProperty()
+                .subscribe(location -> Panes.setShown(button, location.isPresent()));
+        return button;
     }
 
-    private void showFileName(Optional<OpenFile> file) {
-        fileNameLabel.setText(file.map(OpenFile::shortName).orElse("Model"));
-        fileSelector.setValue(file.orElse(null));
+    private Label createUnusedBadge() {
+        var badge = new Label("not part of the model yet");
+        badge.setId("unused-file");
+        badge.getStyleClass().add("badge-quiet");
+        Buttons.setHelpText(
+                badge,
+                "A file joins the model when the model uses it, or when it declares an action or a"
+                        + " claim about the model's types.");
+        viewModel
+                .displayedFileProperty()
+                .flatMap(file ->
+                        file.map(OpenFile::unusedProperty).orElseGet(SimpleBooleanProperty::new))
+                .subscribe(isUnused -> Panes.setShown(badge, isUnused));
+        return badge;
+    }
+
+    /// Returns the file's name, with its folder if another file has the same name.
+    private String labelOf(OpenFile file) {
+        boolean isAmbiguous =
+                viewModel.openFilesProperty().get().stream()
+                        .anyMatch(other ->
+                                !other.equals(file) && other.shortName().equals(file.shortName()));
+        var path = Path.of(file.name());
+        return isAmbiguous
+                ? path.subpath(Math.max(0, path.getNameCount() - 2), path.getNameCount()).toString()
+                : file.shortName();
+    }
+
+    private void showFiles() {
+        var files = viewModel.openFilesProperty().get();
+        var displayedFile = viewModel.displayedFileProperty().get();
+        boolean tabsFit =
+                files.stream().mapToInt(file -> labelOf(file).length() + 3).sum()
+                        <= MAX_TABS_LENGTH;
+        fileNameLabel.setText(displayedFile.map(OpenFile::shortName).orElse("Model"));
+        fileTabs.setAlignment(Pos.CENTER_LEFT);
+        fileTabs.getChildren()
+                .setAll(tabsFit ? files.stream().map(this::createTab).toList() : List.of());
+        if (!fileSelector.getItems().equals(files)) {
+            fileSelector.setValue(null);
+            fileSelector.getItems().setAll(files);
+        }
+        fileSelector.setValue(displayedFile.filter(files::contains).orElse(null));
+        Panes.setShown(fileNameLabel, files.size() <= 1);
+        Panes.setShown(fileTabs, files.size() > 1 && tabsFit);
+        Panes.setShown(fileSelector, files.size() > 1 && !tabsFit);
+    }
+
+    private ToggleButton createTab(OpenFile file) {
+        var tab = new ToggleButton(labelOf(file));
+        tab.getStyleClass().add("file-tab");
+        tab.setMnemonicParsing(false);
+        tab.setSelected(viewModel.displayedFileProperty().get().equals(Optional.of(file)));
+        tab.setOnAction(_ -> {
+            tab.setSelected(true);
+            viewModel.showFile(file.name());
+            focusEditor.run();
+        });
+        Buttons.setHelpText(tab, file.name());
+        return tab;
     }
 }

@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A snapshot of a source file on disk.
 ///
@@ -35,21 +36,29 @@ record FileSnapshot(String fileName, Optional<FileText> text, String readError) 
         }
     }
 
-    /// Reads a single file, or all Java sources of a model's folder.
-    static List<FileSnapshot> readAll(Path root) throws IOException {
+    /// Reads the sources of a model, each once.
+    ///
+    /// @param root the model's file, or its folder
+    /// @param moreFiles further files, which are skipped if they are missing
+    static List<FileSnapshot> readAll(Path root, List<Path> moreFiles) throws IOException {
+        var files = new LinkedHashMap<Path, Path>();
+        Stream.concat(listSources(root).stream(), moreFiles.stream().filter(Files::exists))
+                .forEach(file -> files.putIfAbsent(file.toAbsolutePath().normalize(), file));
+        return files.values().stream().map(FileSnapshot::read).toList();
+    }
+
+    private static List<Path> listSources(Path root) throws IOException {
         if (!Files.isDirectory(root)) {
-            return List.of(read(root));
+            return List.of(root);
         }
         var mavenSourceFolder = root.resolve("src/main/java");
         var sourceRoot = Files.isDirectory(mavenSourceFolder) ? mavenSourceFolder : root;
         try (var paths = Files.walk(sourceRoot)) {
-            var files =
-                    paths.filter(file ->
-                                    isJavaSource(file) && !isHidden(sourceRoot.relativize(file)))
-                            .sorted()
-                            .limit(MAX_SOURCE_FILES)
-                            .toList();
-            return new ArrayList<>(files.stream().map(FileSnapshot::read).toList());
+            return paths.filter(
+                            file -> isJavaSource(file) && !isHidden(sourceRoot.relativize(file)))
+                    .sorted()
+                    .limit(MAX_SOURCE_FILES)
+                    .toList();
         }
     }
 

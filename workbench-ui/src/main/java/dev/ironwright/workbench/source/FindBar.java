@@ -77,6 +77,7 @@ final class FindBar extends HBox {
         if (!selectedText.isEmpty() && !selectedText.contains("\n")) {
             queryField.setText(selectedText);
         }
+        applyCss(); // A new field ignores keys until it has a skin.
         queryField.requestFocus();
         queryField.selectAll();
     }

@@ -21,11 +21,11 @@ import java.util.Optional;
 /// The result of loading and compiling a model.
 ///
 /// @param saveLocation the file or folder to save to, or empty for a read-only model
-/// @param inputs the files as they were before the load, or empty for a built-in model
+/// @param diskState the files as they were before the load
 record ModelLoadResult(
         Optional<Path> saveLocation,
         List<FileSnapshot> fileSnapshots,
-        Optional<ModelInputs> inputs,
+        DiskState diskState,
         CompilationState compilationState,
         List<SourceDiagnostic> problems) {
 
@@ -36,15 +36,21 @@ record ModelLoadResult(
 
     /// Loads a model. The result includes its source even if that does not compile.
     static ModelLoadResult loadModel(
-            String modelNameOrPath, BackendServices.ModelLoader modelLoader, boolean optimizes)
+            String modelNameOrPath,
+            BackendServices.ModelLoader modelLoader,
+            boolean optimizes,
+            List<Path> openPaths)
             throws IOException {
         var saveLocation = saveLocation(modelNameOrPath);
         // Read before compiling, so that the next poll detects changes made meanwhile.
-        var fileSnapshots =
-                saveLocation.isPresent()
-                        ? FileSnapshot.readAll(saveLocation.get())
-                        : List.<FileSnapshot>of();
-        var inputs = ModelInputs.of(modelNameOrPath, modelLoader.classPathOf(modelNameOrPath));
+        var classPath = modelLoader.classPathOf(modelNameOrPath);
+        var diskState =
+                DiskState.NONE.reread(
+                        ModelInputs.of(modelNameOrPath, classPath),
+                        saveLocation,
+                        classPath,
+                        openPaths);
+        var fileSnapshots = diskState.fileSnapshots();
         try {
             var loadedModel =
                     Loader.withOptimizations(optimizes, () -> modelLoader.open(modelNameOrPath));
@@ -53,7 +59,7 @@ record ModelLoadResult(
             return new ModelLoadResult(
                     saveLocation,
                     snapshots,
-                    inputs,
+                    diskState,
                     compilationState,
                     SourceDiagnostic.warningsOf(loadedModel));
         } catch (LoadException e) {
@@ -64,7 +70,7 @@ record ModelLoadResult(
             return new ModelLoadResult(
                     saveLocation,
                     fileSnapshots,
-                    inputs,
+                    diskState,
                     new CompilationState.LoadFailed(errorMessage(e)),
                     problems);
         } catch (MistakeException e) {
@@ -77,7 +83,7 @@ record ModelLoadResult(
             return new ModelLoadResult(
                     saveLocation,
                     fileSnapshots,
-                    inputs,
+                    diskState,
                     new CompilationState.LoadFailed(errorMessage(e)),
                     problems);
         }

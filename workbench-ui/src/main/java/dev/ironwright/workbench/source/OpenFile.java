@@ -2,13 +2,16 @@ package dev.ironwright.workbench.source;
 
 import dev.ironwright.workbench.files.FileText;
 
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
+import java.nio.file.Path;
 import java.util.Optional;
 
 /// A file open in the editor: its edited text, its saved text and any conflicting external
@@ -20,9 +23,10 @@ public final class OpenFile {
     private final ReadOnlyStringWrapper savedText;
     private final ReadOnlyObjectWrapper<Optional<EditConflict>> conflict =
             new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final BooleanProperty isUnused = new SimpleBooleanProperty();
     private FileText diskContents;
 
-    /// True if the file was deleted and the user has chosen to save it again.
+    /// True if the file is new, or was deleted and the user has chosen to save it again.
     private boolean recreateOnSave;
 
     OpenFile(String name, FileText diskContents) {
@@ -30,6 +34,26 @@ public final class OpenFile {
         this.diskContents = diskContents;
         editorText = new SimpleStringProperty(diskContents.normalizedText());
         savedText = new ReadOnlyStringWrapper(diskContents.normalizedText());
+    }
+
+    /// Creates a file that the next save writes, unless it exists on disk by then.
+    static OpenFile unsaved(String name, String text) {
+        var file = new OpenFile(name, FileText.of(text));
+        file.recreateOnSave = true;
+        return file;
+    }
+
+    /// Returns true if an absolute or relative path names this file.
+    boolean hasPath(String path) {
+        return Path.of(name)
+                .toAbsolutePath()
+                .normalize()
+                .equals(Path.of(path).toAbsolutePath().normalize());
+    }
+
+    /// True while the file is not part of the model, so that no check reads it.
+    BooleanProperty unusedProperty() {
+        return isUnused;
     }
 
     /// The name as the user would write it.

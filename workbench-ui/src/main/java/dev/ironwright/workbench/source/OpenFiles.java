@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The files open in the editor. Applies external changes unless they would overwrite unsaved
 /// edits.
@@ -25,6 +26,7 @@ final class OpenFiles {
     private final ReadOnlyBooleanWrapper hasUnsavedChanges = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Optional<OpenFile>> conflictingFile =
             new ReadOnlyObjectWrapper<>(Optional.empty());
+    private Optional<Path> saveLocation = Optional.empty();
 
     ReadOnlyObjectProperty<List<OpenFile>> filesProperty() {
         return files.getReadOnlyProperty();
@@ -46,8 +48,12 @@ final class OpenFiles {
     }
 
     /// Replaces the open files.
-    void openSnapshots(List<FileSnapshot> snapshots) {
-        setFiles(snapshots.stream().flatMap(snapshot -> toOpenFile(snapshot).stream()).toList());
+    ///
+    /// @param location the model's file or folder, or empty for a read-only model
+    void openSnapshots(List<FileSnapshot> snapshots, Optional<Path> location) {
+        saveLocation = location;
+        var newFiles = snapshots.stream().flatMap(snapshot -> toOpenFile(snapshot).stream());
+        setFiles((location.isPresent() ? newFiles.sorted(fileOrder()) : newFiles).toList());
         displayedFile.set(files.get().stream().findFirst());
     }
 
@@ -58,11 +64,43 @@ final class OpenFiles {
     }
 
     void showFile(String fileName) {
-        files.get().stream()
-                .filter(openFile ->
-                        openFile.name().equals(fileName) || openFile.shortName().equals(fileName))
-                .findFirst()
-                .ifPresent(openFile -> displayedFile.set(Optional.of(openFile)));
+        find(fileName).ifPresent(file -> displayedFile.set(Optional.of(file)));
+    }
+
+    /// Finds a file by its path, or else by its name without a folder.
+    Optional<OpenFile> find(String fileName) {
+        return Stream.concat(
+                        files.get().stream().filter(file -> file.hasPath(fileName)),
+                        files.get().stream().filter(file -> file.shortName().equals(fileName)))
+                .findFirst();
+    }
+
+    List<OpenFile> modelFiles() {
+        return files.get().stream()
+                .filter(file -> file.hasUnsavedChanges() || !file.unusedProperty().get())
+                .toList();
+    }
+
+    List<Path> paths() {
+        return files.get().stream().map(file -> Path.of(file.name())).toList();
+    }
+
+    void markUnusedFiles(DiskState diskState) {
+        files.get().forEach(file -> file.unusedProperty().set(diskState.isUnused(file)));
+    }
+
+    void addAndShow(OpenFile file) {
+        setFiles(Stream.concat(files.get().stream(), Stream.of(file)).sorted(fileOrder()).toList());
+        displayedFile.set(Optional.of(file));
+    }
+
+    private boolean isMainFile(OpenFile file) {
+        return saveLocation.map(Path::toString).filter(file::hasPath).isPresent();
+    }
+
+    private Comparator<OpenFile> fileOrder() {
+        return Comparator.comparing((OpenFile file) -> !isMainFile(file))
+                .thenComparing(file -> Path.of(file.name()));
     }
 
     void closeFile(OpenFile file) {
@@ -104,7 +142,10 @@ final class OpenFiles {
                                             fileEntry.name(), Optional.empty(), readError));
             // Close a deleted file if it has no edits and other files remain.
             boolean shouldCloseFile =
-                    snapshot.isMissing() && anyFileReadable && !fileEntry.hasUnsavedChanges();
+                    snapshot.isMissing()
+                            && anyFileReadable
+                            && !isMainFile(fileEntry)
+                            && !fileEntry.hasUnsavedChanges();
             anyFileChanged |= shouldCloseFile || fileEntry.syncWithDisk(snapshot);
             if (!shouldCloseFile) {
                 openFiles.add(fileEntry);
@@ -113,7 +154,7 @@ final class OpenFiles {
         snapshotsByName
                 .values()
                 .forEach(fileEntry -> toOpenFile(fileEntry).ifPresent(openFiles::add));
-        openFiles.sort(Comparator.comparing(fileEntry -> Path.of(fileEntry.name())));
+        openFiles.sort(fileOrder());
         if (!openFiles.equals(files.get())) {
             anyFileChanged = true;
             setFiles(openFiles);
@@ -129,14 +170,12 @@ final class OpenFiles {
     void restoreBackup(UnsavedEdits.UnsavedFile backup) {
         var existingFile =
                 files.get().stream()
-                        .filter(openFile -> openFile.name().equals(backup.fileName()))
+                        .filter(openFile -> openFile.hasPath(backup.fileName()))
                         .findFirst();
         var file =
                 existingFile.orElseGet(() -> {
                     var recoveredFile = new OpenFile(backup.fileName(), backup.diskContents());
-                    var updatedFiles = new ArrayList<>(files.get());
-                    updatedFiles.add(recoveredFile);
-                    setFiles(updatedFiles);
+                    addAndShow(recoveredFile);
                     return recoveredFile;
                 });
         file.restoreBackup(backup.diskContents(), backup.editedText());

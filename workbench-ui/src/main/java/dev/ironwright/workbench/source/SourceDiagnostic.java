@@ -104,9 +104,15 @@ public record SourceDiagnostic(
                 + 1;
     }
 
-    /// Returns true if an import may fix this error.
-    boolean isMissingClass() {
-        return MISSING_CLASS_MESSAGE.matcher(message).find();
+    /// Returns the name of the quick fix that may apply to this error.
+    Optional<String> quickFixName() {
+        if (message.contains("does not override abstract method")) {
+            return Optional.of("Implement");
+        }
+        boolean needsImport =
+                MISSING_CLASS_MESSAGE.matcher(message).find()
+                        || message.contains("hint: Add `import static");
+        return needsImport ? Optional.of("Import") : Optional.empty();
     }
 
     /// Returns this problem, moved to the first line of a span.

@@ -3,12 +3,15 @@ package dev.ironwright.workbench.source;
 import com.google.common.base.Suppliers;
 
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.SymbolInfo;
 import dev.ironwright.workbench.code.JavaCodeEditor;
+import dev.ironwright.workbench.code.MovedLines;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;
 
 import javafx.animation.PauseTransition;
+import javafx.beans.binding.BooleanBinding;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
@@ -22,7 +25,6 @@ import javafx.util.Duration;
 
 import org.kordamp.ikonli.feather.Feather;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,12 +45,14 @@ public final class SourceView extends VBox {
     private List<List<Command>> contextCommands = List.of();
     private final Supplier<ContextMenu> lazyContextMenu =
             Suppliers.memoize(this::createContextMenu);
-    private final Map<OpenFile, JavaCodeEditor> editorsByFile = new HashMap<>();
+    private final Map<OpenFile, FileEditor> editorsByFile = new HashMap<>();
     private Optional<OpenFile> displayedFile = Optional.empty();
     private final Supplier<FindBar> lazyFindBar =
             Suppliers.memoize(() -> insertAboveEditor(new FindBar(this::currentEditor)));
-    private final Supplier<RenameBar> lazyRenameBar;
-    private final CompletionPopup completionPopup;
+    private final EditorActions actions;
+    private final BooleanBinding isEditable;
+    private final CompletionPopup completionPopup = new CompletionPopup();
+    private final DocumentationPopup documentationPopup = new DocumentationPopup();
     private final Label variantDescriptionLabel = new Label();
     private final StackPane editorPane = new StackPane();
     private final StackPane bodyPane = new StackPane();
@@ -64,33 +68,38 @@ public final class SourceView extends VBox {
             Consumer<String> showNotice) {
         this.showNotice = showNotice;
         this.viewModel = viewModel;
-        lazyRenameBar = Suppliers.memoize(() -> insertAboveEditor(new RenameBar(viewModel)));
-        completionPopup = new CompletionPopup(viewModel);
+        actions =
+                new EditorActions(
+                        viewModel,
+                        this::currentFileEditor,
+                        Suppliers.memoize(this::createPromptBar),
+                        showNotice);
+        isEditable =
+                viewModel
+                        .saveLocationProperty()
+                        .isNotEqualTo(Optional.empty())
+                        .and(viewModel.displayedFileProperty().isNotEqualTo(Optional.empty()))
+                        .and(viewModel.openingProperty().not());
         getStyleClass().add("source");
         variantDescriptionLabel.setWrapText(true);
         variantDescriptionLabel.setMaxWidth(Double.MAX_VALUE);
         variantDescriptionLabel.setMinHeight(USE_PREF_SIZE);
         variantDescriptionLabel.getStyleClass().add("story");
-        var problemsView = new ProblemsView(viewModel, this::jumpTo, this::importMissingClass);
+        var problemsView = new ProblemsView(viewModel, this::jumpTo, actions::quickFix);
         checkEditsWhileTyping();
-        Panes.addWhenShown(bodyPane, editorPane, completionPopup, createPlaceholder());
+        Panes.addWhenShown(
+                bodyPane, editorPane, documentationPopup, completionPopup, createPlaceholder());
         VBox.setVgrow(bodyPane, Priority.ALWAYS);
         viewModel
                 .openFilesProperty()
                 .subscribe(openFiles -> editorsByFile.keySet().retainAll(openFiles));
         viewModel.displayedFileProperty().subscribe(this::showFile);
         viewModel.compilationStateProperty().subscribe(_ -> showVariant());
-        viewModel
-                .saveLocationProperty()
-                .subscribe(saveLocation ->
-                        editorsByFile
-                                .values()
-                                .forEach(
-                                        it -> it.codeArea().setEditable(saveLocation.isPresent())));
         viewModel.diagnosticsProperty().subscribe(_ -> editorsByFile.forEach(this::markProblems));
         Panes.addWhenShown(
                 this,
-                new EditorHeader(viewModel, onSaveCopy),
+                new EditorHeader(
+                        viewModel, onSaveCopy, actions::promptForNewFile, this::focusEditor),
                 new EditConflictView(viewModel, onSaveEditorVersion),
                 variantDescriptionLabel,
                 bodyPane,
@@ -126,7 +135,7 @@ public final class SourceView extends VBox {
     private void keepCaretVisible() {
         displayedFile
                 .map(editorsByFile::get)
-                .map(JavaCodeEditor::codeArea)
+                .map(editor -> editor.view().codeArea())
                 .filter(Node::isFocused)
                 .ifPresent(editor ->
                         Panes.runAfterLayout(
@@ -154,32 +163,13 @@ public final class SourceView extends VBox {
         return menu;
     }
 
-    /// Imports the unknown class that is nearest to the caret in its line, or else the class
-    /// that is named at the caret.
-    public void importMissingClass() {
-        if (displayedFile.isEmpty() || viewModel.saveLocationProperty().get().isEmpty()) {
-            return;
-        }
-        var file = displayedFile.get();
-        var codeEditor = currentEditor();
-        var editor = codeEditor.codeArea();
-        int caretOffset = editor.getCaretPosition();
-        int lineStart = caretOffset - editor.getCaretColumn();
-        int lineEnd = lineStart + editor.getParagraphLength(editor.getCurrentParagraph());
-        int nameOffset =
-                viewModel.diagnosticsProperty().get().stream()
-                        .filter(problem -> problem.isMissingClass() && isInFile(problem, file))
-                        .flatMap(problem ->
-                                codeEditor
-                                        .offsetOfMark(
-                                                new JavaCodeEditor.Location(
-                                                        problem.line(), problem.column()))
-                                        .stream())
-                        .filter(offset -> offset >= lineStart && offset <= lineEnd)
-                        .min(Comparator.comparingInt(offset -> Math.abs(offset - caretOffset)))
-                        .orElse(caretOffset);
-        editor.requestFocus();
-        completionPopup.importClassAt(editor, file, nameOffset, showNotice);
+    public EditorActions actions() {
+        return actions;
+    }
+
+    /// Gives the keyboard focus to the displayed file, if there is one.
+    public void focusEditor() {
+        displayedFile.ifPresent(_ -> currentEditor().codeArea().requestFocus());
     }
 
     /// Moves the caret to a line of an earlier version of a file, wherever edits have moved it.
@@ -211,18 +201,26 @@ public final class SourceView extends VBox {
         }
     }
 
-    /// Prompts for a new name for the symbol at the caret.
-    public void openRenameBar() {
-        if (viewModel.saveLocationProperty().get().isPresent()) {
-            displayedFile.ifPresent(
-                    file -> lazyRenameBar.get().open(currentEditor().codeArea(), file));
-        }
-    }
-
-    /// Shows a file, and moves the caret to this location.
+    /// Shows a file and moves the caret to this location, or reports that the file is not open.
     public void jumpTo(String file, int line, int column) {
+        if (viewModel.findOpenFile(file).isEmpty()) {
+            showNotice.accept(
+                    SourceDiagnostic.fileName(file) + " is not a source of the open model.");
+            return;
+        }
         viewModel.showFile(file);
         currentEditor().jumpTo(new JavaCodeEditor.Location(line, column));
+    }
+
+    private void showDefinition(SymbolInfo.NamePosition position) {
+        viewModel.showFile(position.file().name());
+        currentEditor().jumpToOffset(position.offset());
+    }
+
+    private PromptBar createPromptBar() {
+        var bar = insertAboveEditor(new PromptBar(this::focusEditor));
+        viewModel.displayedFileProperty().subscribe(_ -> bar.close());
+        return bar;
     }
 
     private PlaceholderPane createPlaceholder() {
@@ -237,37 +235,64 @@ public final class SourceView extends VBox {
     }
 
     private void showFile(Optional<OpenFile> file) {
+        boolean hadFocus = editorPane.isFocusWithin();
         displayedFile = file;
         Panes.setShown(editorPane, file.isPresent());
         editorPane.getChildren().setAll(file.map(_ -> currentEditor()).stream().toList());
+        if (hadFocus) {
+            focusEditor();
+        }
         showVariant();
     }
 
-    /// Returns the editor of the displayed file. Each file has its own caret and undo history.
     private JavaCodeEditor currentEditor() {
-        return displayedFile
-                .map(file -> editorsByFile.computeIfAbsent(file, this::createEditor))
-                .orElseGet(JavaCodeEditor::new);
+        return displayedFile.isPresent() ? currentFileEditor().view() : new JavaCodeEditor();
     }
 
-    private JavaCodeEditor createEditor(OpenFile file) {
-        var codeEditor = new JavaCodeEditor();
-        codeEditor.loadText(file.textProperty().get());
-        codeEditor.codeArea().setEditable(viewModel.saveLocationProperty().get().isPresent());
-        codeEditor.codeArea().textProperty().subscribe(file.textProperty()::set);
-        file.textProperty().subscribe(codeEditor::replaceText);
+    private FileEditor currentFileEditor() {
+        return editorsByFile.computeIfAbsent(displayedFile.orElseThrow(), this::createEditor);
+    }
+
+    private FileEditor createEditor(OpenFile file) {
+        var view = new JavaCodeEditor();
+        var codeArea = view.codeArea();
+        view.loadText(file.textProperty().get());
+        codeArea.editableProperty().bind(isEditable);
+        codeArea.textProperty().subscribe(file.textProperty()::set);
+        file.textProperty().subscribe(view::replaceText);
         file.textProperty().subscribe((_, _) -> errorCheckTimer.playFromStart());
-        codeEditor.setContextMenu(lazyContextMenu);
-        codeEditor.addEventFilter(KeyEvent.KEY_PRESSED, this::importOnAltEnter);
-        completionPopup.attachTo(codeEditor.codeArea(), file);
-        markProblems(file, codeEditor);
-        return codeEditor;
+        view.setContextMenu(lazyContextMenu);
+        view.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+        var assistance = viewModel.codeAssistance();
+        var editor =
+                new FileEditor(
+                        file,
+                        view,
+                        new CodeCompletion(file, codeArea, completionPopup, assistance),
+                        new SymbolLookup(
+                                file,
+                                codeArea,
+                                documentationPopup,
+                                assistance,
+                                this::showDefinition));
+        markProblems(file, editor);
+        return editor;
     }
 
-    /// Handles the shortcut here, because the editor consumes it before the menu sees it.
-    private void importOnAltEnter(KeyEvent event) {
-        if (event.getCode() == KeyCode.ENTER && event.isAltDown()) {
-            importMissingClass();
+    /// True if the files can be saved, and no other model is about to replace them.
+    public BooleanBinding isEditable() {
+        return isEditable;
+    }
+
+    /// Handles the shortcuts that the editor may consume before the menu sees them.
+    private void onKeyPressed(KeyEvent event) {
+        if (event.getCode() == KeyCode.ENTER && event.isAltDown() && isEditable.get()) {
+            actions.quickFix();
+            event.consume();
+        } else if (event.getCode() == KeyCode.SPACE
+                && event.isControlDown()
+                && !event.isAltDown()) {
+            actions.complete();
             event.consume();
         }
     }
@@ -306,21 +331,17 @@ public final class SourceView extends VBox {
                                 .revealLines(Math.max(1, range.firstLine() - 6), range.lastLine()));
     }
 
-    private void markProblems(OpenFile file, JavaCodeEditor codeEditor) {
+    private void markProblems(OpenFile file, FileEditor editor) {
         var stylesByLocation = new LinkedHashMap<JavaCodeEditor.Location, String>();
         viewModel.diagnosticsProperty().get().stream()
                 .filter(problem -> problem.line() > 0)
-                .filter(problem -> isInFile(problem, file))
+                .filter(problem ->
+                        viewModel.findOpenFile(problem.filePath()).equals(Optional.of(file)))
                 .forEach(problem ->
                         stylesByLocation.putIfAbsent(
                                 new JavaCodeEditor.Location(problem.line(), problem.column()),
                                 styleClassFor(problem)));
-        codeEditor.markLocations(stylesByLocation);
-    }
-
-    private static boolean isInFile(SourceDiagnostic problem, OpenFile file) {
-        return problem.filePath().equals(file.name())
-                || problem.filePath().equals(file.shortName());
+        editor.view().markLocations(stylesByLocation);
     }
 
     private static String styleClassFor(SourceDiagnostic problem) {

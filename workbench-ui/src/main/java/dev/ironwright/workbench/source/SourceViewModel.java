@@ -37,7 +37,7 @@ public final class SourceViewModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private List<SourceDiagnostic> savedTextDiagnostics = List.of();
     private Optional<ModelInputs> loadedInputs = Optional.empty();
-    private Optional<ModelInputs> polledInputs = Optional.empty();
+    private DiskState polledState = DiskState.NONE;
     private Runnable onInputsChanged = () -> {};
     private Optional<Consumer<Loaded>> pendingOnModelReady = Optional.empty();
     private final CodeAssistance codeAssistance;
@@ -47,6 +47,9 @@ public final class SourceViewModel {
 
     private final BackgroundJob<Void> compileJob;
     private int pollCount;
+    private boolean isWriting;
+    private Optional<Runnable> queuedSave = Optional.empty();
+    private CompilationState lastSettledState = new CompilationState.NoModel();
     private boolean optimizes = true;
     private boolean wasLoadedOptimized = true;
     private final ReadOnlyBooleanWrapper isOpening = new ReadOnlyBooleanWrapper();
@@ -56,10 +59,12 @@ public final class SourceViewModel {
         this.threads = threads;
         compileJob = new BackgroundJob<>(threads);
         codeAssistance = new CodeAssistance(openFiles, threads);
-        compilationState.subscribe(state ->
-                isOpening.set(isOpening.get() && state instanceof CompilationState.Compiling));
-        compilationState.subscribe(
-                newState -> newState.compiledModel().ifPresent(codeAssistance::setCompiledModel));
+        compilationState.subscribe(state -> {
+            if (!(state instanceof CompilationState.Compiling)) {
+                lastSettledState = state;
+                isOpening.set(false);
+            }
+        });
     }
 
     CodeAssistance codeAssistance() {
@@ -117,15 +122,16 @@ public final class SourceViewModel {
     /// Opens a model by its name, file, folder or jar, discarding unsaved edits.
     public void openModel(String modelToLoad) {
         isOpening.set(true);
-        codeAssistance.reset();
         pendingOnModelReady = Optional.empty();
         modelNameOrPath.set(modelToLoad);
-        setLoadedInputs(Optional.empty());
-        compile(loadResult -> {
-            saveLocation.set(loadResult.saveLocation());
-            openFiles.openSnapshots(loadResult.fileSnapshots());
-            applyLoadResult(loadResult);
-        });
+        setLoadedState(DiskState.NONE);
+        compile(
+                List.of(),
+                loadResult -> {
+                    saveLocation.set(loadResult.saveLocation());
+                    openFiles.openSnapshots(loadResult.fileSnapshots(), saveLocation.get());
+                    applyLoadResult(loadResult);
+                });
     }
 
     /// Opens a model, and restores its backed-up edits.
@@ -133,30 +139,33 @@ public final class SourceViewModel {
     /// @param onRestored runs once the edits are in the editor
     public void restoreBackup(UnsavedEdits backup, Runnable onRestored) {
         modelNameOrPath.set(backup.modelNameOrPath());
-        setLoadedInputs(Optional.empty());
-        compile(loadResult -> {
-            // Set the location even if the file was deleted, so that it can be saved again.
-            saveLocation.set(Optional.of(Path.of(backup.modelNameOrPath())));
-            openFiles.openSnapshots(loadResult.fileSnapshots());
-            applyLoadResult(loadResult);
-            backup.unsavedFiles().forEach(openFiles::restoreBackup);
-            onRestored.run();
-            pollForChanges();
-        });
+        setLoadedState(DiskState.NONE);
+        compile(
+                List.of(),
+                loadResult -> {
+                    // Set the location even if the file was deleted, so that it can be saved again.
+                    saveLocation.set(Optional.of(Path.of(backup.modelNameOrPath())));
+                    openFiles.openSnapshots(loadResult.fileSnapshots(), saveLocation.get());
+                    applyLoadResult(loadResult);
+                    backup.unsavedFiles().forEach(openFiles::restoreBackup);
+                    onRestored.run();
+                    pollForChanges();
+                });
     }
 
     /// Compiles the files on disk in the background, and passes the result to the callback.
     /// The result is discarded if a newer compilation has started meanwhile.
-    private void compile(Consumer<ModelLoadResult> onCompiled) {
+    private void compile(List<Path> openPaths, Consumer<ModelLoadResult> onCompiled) {
         var modelToLoad = modelNameOrPath.get();
         boolean isOptimized = optimizes;
         compilationState.set(new CompilationState.Compiling());
         compileJob.start(
-                () -> ModelLoadResult.loadModel(modelToLoad, modelLoader, isOptimized),
+                () -> ModelLoadResult.loadModel(modelToLoad, modelLoader, isOptimized, openPaths),
                 loadResult -> {
                     wasLoadedOptimized = isOptimized;
-                    setLoadedInputs(loadResult.inputs());
+                    setLoadedState(loadResult.diskState());
                     onCompiled.accept(loadResult);
+                    openFiles.markUnusedFiles(polledState);
                     runPendingCallback();
                 },
                 this::reportLoadFailure);
@@ -172,15 +181,16 @@ public final class SourceViewModel {
         onInputsChanged = action;
     }
 
-    private void setLoadedInputs(Optional<ModelInputs> inputs) {
-        polledInputs = inputs;
+    private void setLoadedState(DiskState diskState) {
+        polledState = diskState;
         if (haveInputsChanged()) {
             onInputsChanged.run();
         }
-        loadedInputs = inputs;
+        loadedInputs = diskState.inputs();
     }
 
     private boolean haveInputsChanged() {
+        var polledInputs = polledState.inputs();
         return loadedInputs.isPresent()
                 && polledInputs.isPresent()
                 && !polledInputs.get().hasSameContent(loadedInputs.get());
@@ -213,29 +223,32 @@ public final class SourceViewModel {
     /// has started meanwhile
     private void checkDiskForChanges(Consumer<Boolean> onChecked) {
         var savePath = saveLocation.get();
-        var previousInputs = polledInputs;
+        var previousState = polledState;
+        var previousInputs = polledState.inputs();
         if (savePath.isEmpty() && previousInputs.isEmpty()) {
             onChecked.accept(false);
             return;
         }
         var classPath = modelLoader.classPathOf(modelNameOrPath.get());
+        var openPaths = openFiles.paths();
         pendingPollCount++;
         var isRunStillCurrent = compileJob.isRunStillCurrent();
         int pollNumber = ++pollCount;
         threads.submit(
                 () ->
-                        new DiskState(
-                                savePath.isPresent()
-                                        ? FileSnapshot.readAll(savePath.get())
-                                        : List.of(),
-                                previousInputs.map(inputs -> inputs.refresh(classPath))),
+                        previousState.reread(
+                                previousInputs.map(inputs -> inputs.refresh(classPath)),
+                                savePath,
+                                classPath,
+                                openPaths),
                 diskState -> {
                     pendingPollCount--;
                     if (isRunStillCurrent.getAsBoolean() && pollNumber == pollCount) {
                         boolean filesChanged =
                                 savePath.isPresent()
                                         && openFiles.syncWithDisk(diskState.fileSnapshots());
-                        polledInputs = diskState.inputs();
+                        polledState = diskState;
+                        openFiles.markUnusedFiles(diskState);
                         onChecked.accept(filesChanged || haveInputsChanged());
                     }
                 },
@@ -245,22 +258,23 @@ public final class SourceViewModel {
                 });
     }
 
-    private record DiskState(List<FileSnapshot> fileSnapshots, Optional<ModelInputs> inputs) {}
-
     /// Reloads and recompiles the model, keeping the same file displayed.
     private void reload(Consumer<Loaded> onModelReady) {
-        compile(loadResult -> {
-            if (loadResult.saveLocation().isPresent()) {
-                openFiles.syncWithDisk(loadResult.fileSnapshots());
-            } else if (!loadResult.fileSnapshots().isEmpty()) {
-                var displayedName = openFiles.displayedFileProperty().get().map(OpenFile::name);
-                openFiles.openSnapshots(loadResult.fileSnapshots());
-                displayedName.ifPresent(this::showFile);
-            }
-            showSavedTextDiagnostics(loadResult.problems());
-            compilationState.set(loadResult.compilationState());
-            compilationState.get().compiledModel().ifPresent(onModelReady);
-        });
+        compile(
+                openFiles.paths(),
+                loadResult -> {
+                    if (loadResult.saveLocation().isPresent()) {
+                        openFiles.syncWithDisk(loadResult.fileSnapshots());
+                    } else if (!loadResult.fileSnapshots().isEmpty()) {
+                        var displayedName =
+                                openFiles.displayedFileProperty().get().map(OpenFile::name);
+                        openFiles.openSnapshots(loadResult.fileSnapshots(), saveLocation.get());
+                        displayedName.ifPresent(this::showFile);
+                    }
+                    showSavedTextDiagnostics(loadResult.problems());
+                    compilationState.set(loadResult.compilationState());
+                    compilationState.get().compiledModel().ifPresent(onModelReady);
+                });
     }
 
     /// Saves edits, reloads external changes, waits for compilation and passes the model to
@@ -293,32 +307,34 @@ public final class SourceViewModel {
 
     /// Saves edits, compiles the model and, if that succeeds, passes it to the callback.
     public void saveAndCompile(Consumer<Loaded> onModelReady) {
-        if (saveLocation.get().isEmpty()) {
+        if (saveLocation.get().isEmpty() || isOpening.get()) {
             compilationState.get().compiledModel().ifPresent(onModelReady);
             return;
         }
-        writeEdits(() ->
-                compile(loadResult -> {
-                    openFiles.syncWithDisk(loadResult.fileSnapshots());
-                    applyLoadResult(loadResult);
-                    compilationState.get().compiledModel().ifPresent(onModelReady);
-                }));
+        writeEdits(() -> reload(onModelReady));
     }
 
     /// Saves edits, and then runs the callback. Writes nothing if another program has changed
     /// one of the files.
     public void writeEdits(Runnable onWritten) {
+        if (isWriting) {
+            // Concurrent writes could finish in the wrong order, and restore the older text.
+            queuedSave = Optional.of(onWritten);
+            return;
+        }
         if (openFiles.showConflict()) {
             return;
         }
         var edits = unsavedFiles().stream().map(OpenFile::pendingEdit).toList();
-        var previousState = compilationState.get();
+        var previousState = lastSettledState;
+        isWriting = true;
         compileJob.discardRun();
         var isRunStillCurrent = compileJob.isRunStillCurrent();
         compilationState.set(new CompilationState.Compiling());
         threads.submit(
                 () -> FileEdit.writeAllOrNone(edits),
                 conflicts -> {
+                    var nextSave = finishWrite();
                     if (conflicts.isEmpty()) {
                         edits.forEach(edit -> edit.file().markSaved(edit.newContents()));
                     } else {
@@ -327,14 +343,25 @@ public final class SourceViewModel {
                     openFiles.updateStatus();
                     if (isRunStillCurrent.getAsBoolean()) {
                         compilationState.set(previousState);
-                        continueOrRetrySave(conflicts.isEmpty(), onWritten);
+                        continueOrRetrySave(
+                                conflicts.isEmpty() && nextSave.isEmpty(),
+                                nextSave.orElse(onWritten));
                     }
                 },
                 failure -> {
+                    var _ = finishWrite();
                     pendingOnModelReady = Optional.empty();
                     compilationState.set(previousState);
                     threads.failureHandler().accept(failure);
                 });
+    }
+
+    /// Returns the callback of a save that was requested during the write.
+    private Optional<Runnable> finishWrite() {
+        var nextSave = queuedSave;
+        queuedSave = Optional.empty();
+        isWriting = false;
+        return nextSave;
     }
 
     /// Runs `onWritten` if the files were saved. Otherwise the save was prevented by a change
@@ -405,13 +432,29 @@ public final class SourceViewModel {
         }
     }
 
-    /// Returns the open file at this path.
+    /// Returns the open file with this path, or else with this name.
     public Optional<OpenFile> findOpenFile(String filePath) {
-        var absolutePath = Path.of(filePath).toAbsolutePath().normalize();
-        return openFiles.filesProperty().get().stream()
-                .filter(file ->
-                        Path.of(file.name()).toAbsolutePath().normalize().equals(absolutePath))
-                .findFirst();
+        return openFiles.find(filePath);
+    }
+
+    /// Returns the open files, except the unedited ones that are not part of the model.
+    public List<OpenFile> modelFiles() {
+        return openFiles.modelFiles();
+    }
+
+    /// Adds a file to the model's folder, shows it and saves all files.
+    ///
+    /// @throws IllegalArgumentException if the name is invalid or taken
+    void createFile(String name) {
+        var neighbour =
+                saveLocation
+                        .get()
+                        .map(Path::toString)
+                        .flatMap(openFiles::find)
+                        .or(openFiles.displayedFileProperty()::get)
+                        .orElseThrow();
+        openFiles.addAndShow(NewSourceFile.create(name, neighbour, openFiles.paths()));
+        saveAndCompile();
     }
 
     public List<OpenFile> unsavedFiles() {

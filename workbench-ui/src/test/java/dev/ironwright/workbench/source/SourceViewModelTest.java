@@ -3,6 +3,7 @@ package dev.ironwright.workbench.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.loader.Loaded;
@@ -263,6 +264,63 @@ class SourceViewModelTest {
         source.saveAndCompile(models::add);
         settle();
         assertEquals(1, models.size());
+    }
+
+    @Test
+    void filesBesideTheModelAreListedUnlessTheyBelongToAnotherProtocol() throws IOException {
+        open(file.toString());
+        Files.writeString(folder.resolve("Empty.java"), "");
+        Files.writeString(folder.resolve("Broken.java"), "class Broken {");
+        Files.writeString(folder.resolve("Other.java"), "class Other implements Protocol<Size> {}");
+        Files.writeString(folder.resolve("Size.java"), "record Size() {}");
+        poll();
+        assertEquals(List.of("Relay.java", "Broken.java", "Empty.java"), names());
+        assertEquals(1, source.modelFiles().size());
+        edit(text() + "// edited");
+        source.checkEdits();
+        settle();
+        assertEquals(List.of(), source.diagnosticsProperty().get());
+    }
+
+    @Test
+    void helperInAnotherPackageKeepsItsEditsWhenTheModelStopsUsingIt() throws IOException {
+        var helper = Files.createDirectory(folder.resolve("lib")).resolve("Helper.java");
+        Files.writeString(helper, "package lib; public class Helper {}");
+        Files.writeString(file, Relays.text() + "class User extends lib.Helper {}");
+        open(file.toString());
+        source.showFile("Helper.java");
+        edit("// mine");
+        Files.writeString(file, Relays.text());
+        poll();
+        source.saveAndCompile();
+        settle();
+        assertEquals("// mine", Files.readString(helper));
+    }
+
+    @Test
+    void newFileHasTheModelsPackageAndStaysShownDespiteErrorsElsewhere() throws IOException {
+        open(file.toString());
+        edit(text() + "broken");
+        for (var name : List.of("", "Relay", "../Up", "two words", "class")) {
+            assertThrows(IllegalArgumentException.class, () -> source.createFile(name), name);
+        }
+        source.createFile("Claims.java");
+        settle();
+        assertTrue(text().startsWith("package dev.ironwright.workbench.fixtures;\n"));
+        assertEquals(text(), Files.readString(folder.resolve("Claims.java")));
+    }
+
+    @Test
+    void saveDuringASaveWaitsAndWritesTheLatestText() throws IOException {
+        open(file.toString());
+        for (var comment : List.of("// first", "// second")) {
+            edit(Relays.text() + comment);
+            source.saveAndCompile();
+        }
+        assertEquals(1, executors.runBackgroundTasks());
+        settle();
+        assertEquals(Relays.text() + "// second", Files.readString(file));
+        assertInstanceOf(CompilationState.Ready.class, source.compilationStateProperty().get());
     }
 
     private List<String> names() {

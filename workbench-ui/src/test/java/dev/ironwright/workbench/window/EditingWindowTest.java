@@ -69,7 +69,7 @@ class EditingWindowTest {
             window.await(diagnostics, problems -> problems.size() == 1);
             assertTrue(window.text().contains("\nimport java.math.BigInteger;\n"));
             assertEquals(window.text().length(), Fx.call(() -> editor(window).getCaretPosition()));
-            window.click(".import-class");
+            window.click(".quick-fix");
             window.await(diagnostics, List::isEmpty);
             assertTrue(window.text().contains("\nimport java.util.Comparator;\n"));
             assertFalse(Fx.call(() -> window.shows(".problems")));

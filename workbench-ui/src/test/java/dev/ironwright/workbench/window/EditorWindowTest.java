@@ -67,7 +67,7 @@ class EditorWindowTest {
                     window.text(".completion-detail"));
             assertEquals("A packet from one runner to another.", window.text(".completion-doc"));
             window.press(KeyCode.DOWN);
-            assertEquals("", window.text(".completion-doc"));
+            assertFalse(Fx.call(() -> window.shows(".completion-doc")));
             window.press(KeyCode.UP);
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("87-completions-dark");
@@ -104,11 +104,11 @@ class EditorWindowTest {
 
         moveCaret(window, "{ return runner.tok", "");
         window.press(KeyCode.F2);
-        window.awaitFocus("#new-name");
-        setFieldText(window, "#new-name", "class");
+        window.awaitFocus("#prompt-input");
+        setFieldText(window, "#prompt-input", "class");
         window.press(KeyCode.ENTER);
         window.until("why not", () -> problem(window).contains("not a valid Java identifier"));
-        setFieldText(window, "#new-name", "runs");
+        setFieldText(window, "#prompt-input", "runs");
         window.press(KeyCode.ENTER);
         window.until("the new name", () -> window.text().contains("{ return runner.runs; }"));
         assertTrue(window.text().contains("record Runner(boolean runs, long had)"));
@@ -117,7 +117,7 @@ class EditorWindowTest {
     }
 
     private static String problem(OpenWindow window) {
-        return ((Labeled) window.node("#rename-problem")).getText();
+        return ((Labeled) window.node("#prompt-problem")).getText();
     }
 
     private static void assertReplaceAll(OpenWindow window) {

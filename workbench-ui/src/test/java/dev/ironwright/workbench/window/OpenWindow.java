@@ -434,4 +434,13 @@ final class OpenWindow implements AutoCloseable {
         pool.shutdownNow();
         styleWarnings.close();
     }
+
+    /// Types text key by key. Each event goes to the node that has the focus at that moment, and
+    /// background results may arrive between any two keys. A line break is the Enter key.
+    void typeKeys(String text) {
+        until("the focus of the window", stage::isFocused);
+        text.codePoints()
+                .forEach(character -> Fx.run(() -> Keystrokes.type(stage.getScene(), character)));
+        Fx.awaitPulses(2);
+    }
 }

@@ -133,6 +133,7 @@ class UnsavedEditsWindowTest {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             window.open(file.toString());
             edit(window, "mine");
+            window.press(KeyCode.CONTROL, KeyCode.B);
             window.clickLine(".library-tree", "die-hard");
             window.until("the question", () -> showsDialog(window));
             window.screenshot("54-unsaved-dark");

@@ -39,7 +39,7 @@ public record ProjectName(List<String> words) {
     }
 
     /// The name of a class, such as `MyLock`.
-    String className() {
+    public String className() {
         return words.stream()
                 .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
                 .collect(Collectors.joining());

@@ -1,18 +1,18 @@
-package dev.ironwright.workbench.source;
+package dev.ironwright.workbench.code;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /// Finds the lines of an earlier version of a file in its edited text.
-record MovedLines(List<String> oldLines, List<String> newLines) {
+public record MovedLines(List<String> oldLines, List<String> newLines) {
 
     /// The number of lines compared on each side of a line.
     private static final int CONTEXT_LINES = 4;
 
     /// Returns the 1-based line whose text and surroundings best match those of an old line. Of
     /// equally good lines, the nearest is chosen.
-    int newLineOf(int oldLine) {
+    public int newLineOf(int oldLine) {
         return IntStream.rangeClosed(1, newLines.size())
                 .boxed()
                 .max(

@@ -1,0 +1,83 @@
+package dev.ironwright.workbench.commands;
+
+import dev.ironwright.workbench.controls.Command;
+import dev.ironwright.workbench.session.WorkbenchViewModel;
+import dev.ironwright.workbench.source.SourceView;
+import dev.ironwright.workbench.state.Page;
+
+import javafx.beans.binding.BooleanBinding;
+
+import org.kordamp.ikonli.feather.Feather;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The commands that help with writing a model's code, and manage its files.
+record CodeCommands(WorkbenchViewModel workbench, SourceView sourceView) {
+
+    BooleanBinding isEditorShown() {
+        return workbench
+                .pageProperty()
+                .isEqualTo(Page.MODEL)
+                .and(workbench.source().displayedFileProperty().isNotEqualTo(Optional.empty()));
+    }
+
+    Command newFile() {
+        return new Command(
+                "New file…",
+                Feather.FILE,
+                List.of("Shortcut+Shift+N"),
+                sourceView.isEditable(),
+                () -> {
+                    workbench.pageProperty().set(Page.MODEL);
+                    sourceView.actions().promptForNewFile();
+                });
+    }
+
+    List<Command> assistanceCommands() {
+        var actions = sourceView.actions();
+        var canEdit = isEditorShown().and(sourceView.isEditable());
+        return List.of(
+                new Command(
+                        "Complete",
+                        Feather.LIST,
+                        List.of("Ctrl+Space"),
+                        canEdit,
+                        actions::complete),
+                new Command(
+                        "Add the missing import or methods",
+                        Feather.TOOL,
+                        List.of("Alt+Enter"),
+                        canEdit,
+                        actions::quickFix),
+                new Command(
+                        "Show the documentation",
+                        Feather.INFO,
+                        List.of("Shortcut+I"),
+                        isEditorShown(),
+                        actions::showDocumentation),
+                // Many European keyboards have the slash on Shift+7.
+                new Command(
+                        "Comment or uncomment",
+                        Feather.MESSAGE_SQUARE,
+                        List.of("Shortcut+Slash", "Shortcut+Divide", "Shortcut+Shift+7"),
+                        canEdit,
+                        actions::toggleComment));
+    }
+
+    List<Command> fileSwitchCommands() {
+        return List.of(
+                new Command(
+                        "Next file",
+                        Feather.CHEVRON_RIGHT,
+                        List.of("Shortcut+Page Down"),
+                        isEditorShown(),
+                        () -> sourceView.actions().switchFile(1)),
+                new Command(
+                        "Previous file",
+                        Feather.CHEVRON_LEFT,
+                        List.of("Shortcut+Page Up"),
+                        isEditorShown(),
+                        () -> sourceView.actions().switchFile(-1)));
+    }
+}
