@@ -20,6 +20,7 @@ import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.trace.TraceView;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
@@ -31,7 +32,9 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Creates the pages of the main window, and connects them to its commands.
 record PageFactory(
@@ -98,7 +101,7 @@ record PageFactory(
         return new ClaimsPageFactory(viewModel, commands, sourceView, choosers).create();
     }
 
-    ClusterView createClusterPage() {
+    Node createClusterPage() {
         var startButton = commands.runCommands().startCluster().createButton();
         startButton.setId("start-cluster");
         startButton.getStyleClass().add(Styles.ACCENT);
@@ -106,14 +109,20 @@ record PageFactory(
         followLogsButton.setId("follow-logs");
         var stopButton = commands.runCommands().stopCluster().createButton();
         stopButton.setId("end-cluster");
-        return new ClusterView(
-                viewModel.cluster(),
-                appearance.palette(),
-                commands.navigationCommands().exploreFromHere(),
-                viewModel::openTrace,
-                startButton,
-                followLogsButton,
-                stopButton);
+        var cluster =
+                new ClusterView(
+                        viewModel.cluster(),
+                        appearance.palette(),
+                        commands.navigationCommands().exploreFromHere(),
+                        viewModel::openTrace,
+                        startButton,
+                        followLogsButton,
+                        stopButton);
+        VBox.setVgrow(cluster, Priority.ALWAYS);
+        var isOutdated = viewModel.clusterOutdatedProperty();
+        OutdatedStyle.bind(cluster, isOutdated);
+        return new VBox(
+                OutdatedStyle.note("This run predates your last changes.", isOutdated), cluster);
     }
 
     CoursePanes createCoursePanes() {
@@ -152,10 +161,7 @@ record PageFactory(
         var list =
                 new CounterexamplesView(
                         viewModel.counterexamples(),
-                        (trace, compared) -> {
-                            viewModel.openTrace(trace);
-                            compared.ifPresent(viewModel.trace()::compareWith);
-                        },
+                        this::openCounterexample,
                         viewModel.notices()::showInformation);
         var entries = viewModel.counterexamples().entriesProperty();
         var isBugHunt = viewModel.explore().bugHuntModeProperty();
@@ -173,6 +179,16 @@ record PageFactory(
                     }
                 });
         return list;
+    }
+
+    /// Also lists the other counterexamples, so that they can be compared with this one.
+    private void openCounterexample(DisplayedTrace trace, Optional<DisplayedTrace> compared) {
+        var traces = new ArrayList<>(viewModel.counterexamples().traces());
+        traces.remove(trace);
+        traces.addFirst(trace);
+        viewModel.trace().showTraces(traces);
+        viewModel.pageProperty().set(Page.TRACE);
+        compared.ifPresent(viewModel.trace()::compareWith);
     }
 
     private Button runButton() {

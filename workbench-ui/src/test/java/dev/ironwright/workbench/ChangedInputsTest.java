@@ -102,6 +102,16 @@ class ChangedInputsTest {
     }
 
     @Test
+    void rebuiltLibraryChangesTheFingerprintOfStoredResults() throws IOException {
+        var searched = finishedRun().configuredModel().loadedModel();
+        window.source().saveAndCompile();
+        assertTrue(window.searchResults().isCompiledVersion(searched));
+        buildLibrary(10);
+        window.source().saveAndCompile();
+        assertFalse(window.searchResults().isCompiledVersion(searched));
+    }
+
+    @Test
     void searchWithoutOptimizationsReloadsThePlainClasses() {
         for (boolean disabled : List.of(true, false)) {
             window.form().options().strategy().optimizationsDisabledProperty().set(disabled);

@@ -10,6 +10,7 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.workbench.results.store.ResultStore;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.run.ViolatedClaim;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.source.CompilationState;
@@ -37,7 +38,6 @@ public final class CounterexamplesViewModel {
 
     private final SourceViewModel source;
     private final ResultStore store;
-    private final Threads threads;
     private final Duration stepTimeout;
 
     /// Has one run for each model that is opened.
@@ -65,7 +65,6 @@ public final class CounterexamplesViewModel {
             SourceViewModel source, ResultStore store, Threads threads, Duration stepTimeout) {
         this.source = source;
         this.store = store;
-        this.threads = threads;
         this.stepTimeout = stepTimeout;
         job = new BackgroundJob<>(threads);
         source.compilationStateProperty().subscribe(this::onCompilation);
@@ -74,6 +73,11 @@ public final class CounterexamplesViewModel {
     /// The counterexamples, newest first.
     public ReadOnlyObjectProperty<List<KeptCounterexample>> entriesProperty() {
         return entries.getReadOnlyProperty();
+    }
+
+    /// Returns the counterexamples that can be shown without compiling an earlier version.
+    public List<DisplayedTrace> traces() {
+        return entries.get().stream().flatMap(entry -> entry.trace().stream()).toList();
     }
 
     /// Empties the list before another model is opened. The stored counterexamples remain.
@@ -110,7 +114,7 @@ public final class CounterexamplesViewModel {
     /// Keeps a trace if it is a counterexample of the open model.
     public void keep(DisplayedTrace trace) {
         boolean isFailure =
-                trace.violatedClaim().isPresent()
+                trace.violatedClaim().filter(this::isCheckedBySearch).isPresent()
                         || trace.outcome() == DisplayedTrace.TraceOutcome.DEADLOCKED
                         || trace.outcome() == DisplayedTrace.TraceOutcome.MODEL_ERROR;
         boolean isOfOpenModel = trace.configuredModel().modelNameOrPath().equals(modelName());
@@ -118,6 +122,12 @@ public final class CounterexamplesViewModel {
             // A trace cannot be recorded if the model's toString throws. Its report shows that.
             job.addTask(() -> entryFor(trace), it -> it.ifPresent(this::add), _ -> {});
         }
+    }
+
+    /// Excludes the `@ProofOnly` lemmas, which only a proof's copy of the model has as claims.
+    private boolean isCheckedBySearch(ViolatedClaim claim) {
+        return store.fingerprintOf(claim.configuredModel().loadedModel()).isPresent()
+                || lastCompiled.flatMap(it -> it.model().claim(claim.claimName())).isPresent();
     }
 
     /// Returns empty for a manual execution that leaves the bounds, which no replay could follow.

@@ -78,7 +78,7 @@ public final class KeptCounterexample {
         return replayedVersion.filter(version::equals).isPresent();
     }
 
-    /// Returns a label such as `Fresh · 7 steps · caches=2`.
+    /// Returns a label such as `Fresh · 8 states · caches=2`.
     public String description() {
         var recorded = saved.recorded();
         var parts = new ArrayList<String>();
@@ -86,7 +86,7 @@ public final class KeptCounterexample {
                 recorded.claimName().isEmpty()
                         ? recorded.caption().outcome().verdictName()
                         : recorded.claimName());
-        parts.add(TextFormat.formatCount(recorded.tree().steps().size(), "step"));
+        parts.add(TextFormat.formatCount(recorded.tree().stateCount(), "state"));
         recorded.origin().network().ifPresent(network -> parts.add(network.label()));
         recorded.origin().bounds().forEach((name, value) -> parts.add(name + "=" + value));
         return String.join(" · ", parts);

@@ -46,11 +46,9 @@ public final class AnalysisView extends VBox {
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("tab-head");
         VBox.setVgrow(resultsNode, Priority.ALWAYS);
-        var outdatedLabel = new Label("This report predates your last changes.");
-        outdatedLabel.getStyleClass().add("outdated-note");
-        viewModel
-                .outdatedProperty()
-                .subscribe(isOutdated -> Panes.setShown(outdatedLabel, isOutdated));
+        var outdatedLabel =
+                OutdatedStyle.note(
+                        "This report predates your last changes.", viewModel.outdatedProperty());
         OutdatedStyle.bind(this, viewModel.outdatedProperty());
         getChildren().addAll(header, createProgressRow(viewModel), outdatedLabel, resultsNode);
     }

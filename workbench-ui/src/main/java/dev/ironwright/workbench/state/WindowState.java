@@ -32,7 +32,10 @@ import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.beans.binding.StringBinding;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
 import java.util.ArrayList;
@@ -64,6 +67,7 @@ public class WindowState {
     private final CounterexamplesViewModel counterexamples;
     private final SearchResults searchResults;
     private Optional<Loaded> lastCompiled = Optional.empty();
+    private final BooleanProperty isClusterOutdated = new SimpleBooleanProperty();
     private boolean mayLeaveEditor;
 
     protected WindowState(
@@ -107,6 +111,12 @@ public class WindowState {
         claims.evidenceProperty().subscribe(searchResults::applyEvidence);
         claims.rowsProperty().subscribe(this::keepCounterexamples);
         currentPage.subscribe(_ -> setMayLeaveEditor(false));
+        cluster.phaseProperty()
+                .subscribe(phase -> {
+                    if (phase == ClusterViewModel.Phase.STARTING) {
+                        isClusterOutdated.set(false);
+                    }
+                });
         Runnable updateEdited =
                 () ->
                         claims.setSourceEdited(
@@ -172,6 +182,11 @@ public class WindowState {
         return counterexamples;
     }
 
+    /// True if the model has changed since the servers were started.
+    public ReadOnlyBooleanProperty clusterOutdatedProperty() {
+        return isClusterOutdated;
+    }
+
     public SearchResults searchResults() {
         return searchResults;
     }
@@ -184,6 +199,7 @@ public class WindowState {
 
     /// Records that the model's text or inputs differ from those of the search and the analyses.
     public void markResultsOutdated() {
+        isClusterOutdated.set(!cluster.modelNameProperty().get().isEmpty());
         searchRun.markOutdated();
         analyses.markOutdated();
     }
@@ -368,10 +384,7 @@ public class WindowState {
         var traces = new ArrayList<>(searchResults.tracesProperty().get());
         boolean hasCounterexample = verdict.counterexample().isPresent();
         if (!hasCounterexample && !explore.bugHuntModeProperty().get()) {
-            counterexamples
-                    .entriesProperty()
-                    .get()
-                    .forEach(it -> it.trace().ifPresent(traces::add));
+            traces.addAll(counterexamples.traces());
         }
         trace.showTraces(traces);
         if (verdict instanceof Verdict.Failed(var error, _)) {

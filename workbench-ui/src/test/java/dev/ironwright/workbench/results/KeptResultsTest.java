@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -230,6 +233,38 @@ class KeptResultsTest {
         assertTrue(banner().headline().startsWith("Before your last changes"), banner()::headline);
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "alternating-bit:unlucky",
+                "iron-kv:gives-up",
+                "leader-lease:lends-for-longer",
+                "lock:goes-nowhere",
+                "peterson:dawdles",
+                "philosophers",
+                "philosophers:weak",
+                "token-termination:stays-black",
+                "two-phase-commit:commits-early",
+                "two-phase-commit:waits-for-somebody",
+                "viewstamped-replication:two-crashes"
+            })
+    void storedCounterexampleOfASeededBugIsReproduced(String model) {
+        restart(model);
+        search();
+        var verdict =
+                window.searchRun().lastReportProperty().get().orElseThrow().report().verdict();
+        var expected = verdict instanceof Verdict.BrokenLink ? "is still possible" : "still ";
+        var found = window.bannerTraces().get().getFirst();
+        restart(model);
+        var restored = window.bannerTraces().get().getFirst();
+        assertEquals(RecordedTrace.of(found), RecordedTrace.of(restored));
+        assertEquals(found.specificationRun().isPresent(), restored.specificationRun().isPresent());
+        assertFalse(messages().isEmpty());
+        assertTrue(
+                messages().stream().allMatch(it -> it.startsWith(expected)), messages()::toString);
+    }
+
     private void check(String source) throws IOException {
         open(source);
         search();
@@ -241,6 +276,10 @@ class KeptResultsTest {
     }
 
     private void restart() {
+        restart(folder.resolve("Payment.java").toString());
+    }
+
+    private void restart(String model) {
         settle();
         var settings =
                 new FileSettings(settingsFolder.resolve("window.properties"), Assertions::fail);
@@ -250,7 +289,7 @@ class KeptResultsTest {
                         settings,
                         executors.threads(),
                         new NoticesViewModel());
-        window.open(folder.resolve("Payment.java").toString());
+        window.open(model);
         settle();
         assertEquals("", window.notReadyReason(), window.source().diagnosticsProperty()::toString);
     }

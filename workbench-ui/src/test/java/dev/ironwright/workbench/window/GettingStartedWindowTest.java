@@ -3,6 +3,8 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
 import dev.ironwright.workbench.trace.detail.StepCodeLocation;
@@ -14,11 +16,13 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Checks that the model in `docs/getting-started.md` fails and that its fix holds. Also
 /// captures that page's screenshots.
 class GettingStartedWindowTest {
 
+    private static final String REPLAY = "stopped at step 5: the ticket is not new";
     private static final Path PAGE = Path.of("..", "docs", "getting-started.md");
 
     @Test
@@ -28,11 +32,13 @@ class GettingStartedWindowTest {
         var file = folder.resolve("Ticket.java");
         Files.writeString(file, codeBlock("java"));
         // The page shows the fix as a diff, which is the format of a variant.
-        Files.writeString(
-                folder.resolve("Ticket.fixed.variant"),
-                "The tickets have numbers.\nexpect: holds\n\n" + codeBlock("diff"));
+        var fix =
+                new SourceFile(
+                        "Ticket.fixed.variant",
+                        "The tickets have numbers.\nexpect: holds\n\n" + codeBlock("diff"));
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            assertEquals("violated", run(window, file.toString()));
+            window.open(file.toString());
+            assertEquals("violated", run(window));
             assertEquals(6, window.model().trace().stepRowsProperty().get().size());
             window.await(
                     window.model().trace().codeViewModel().modelCodeLocationProperty(),
@@ -43,20 +49,27 @@ class GettingStartedWindowTest {
             window.until("both codes", () -> window.all(".code-spot .code-box").size() == 2);
             WindowTest.awaitGeneratedCode(window);
             window.screenshot("first-counterexample");
-            assertEquals("holds", run(window, file + ":fixed"));
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
+            var original = new SourceFile("Ticket.java", codeBlock("java"));
+            Files.writeString(file, Loader.seeded(List.of(original), fix).getFirst().text());
+            assertEquals("holds", run(window));
+            window.await(
+                    window.model().counterexamples().entriesProperty(),
+                    entries ->
+                            entries.stream().anyMatch(it -> it.replay().message().equals(REPLAY)));
+            assertTrue(Files.readString(PAGE).contains(REPLAY));
             window.screenshot("first-fix");
         }
     }
 
-    private static String run(OpenWindow window, String spec) {
-        window.open(spec);
+    private static String run(OpenWindow window) {
+        var previous = window.model().searchRun().stateProperty().get();
         window.press(KeyCode.F5);
         var state =
                 window.await(
                         window.model().searchRun().stateProperty(),
                         current ->
-                                current instanceof RunState.Finished(var subject, _, _)
-                                        && subject.modelNameOrPath().equals(spec));
+                                current instanceof RunState.Finished && !current.equals(previous));
         return ((RunState.Finished) state).report().verdict().label();
     }
 
