@@ -22,7 +22,6 @@ import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.trace.TraceView;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
-import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.SplitPane;
@@ -168,16 +167,6 @@ record PageFactory(
         Runnable update = () -> Panes.setShown(list, !entries.get().isEmpty() && !isBugHunt.get());
         entries.subscribe(_ -> update.run());
         isBugHunt.subscribe(_ -> update.run());
-        // A click on Dismiss removes the focused button.
-        list.addEventHandler(
-                ActionEvent.ACTION,
-                _ -> {
-                    if (viewModel.pageProperty().get() == Page.MODEL) {
-                        sourceView.lookupAll(".code-area").stream()
-                                .findFirst()
-                                .ifPresent(Node::requestFocus);
-                    }
-                });
         return list;
     }
 
