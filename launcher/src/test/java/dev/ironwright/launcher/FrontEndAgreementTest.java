@@ -3,16 +3,19 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.internal.generate.CodeGeneration;
-import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.Variant;
-import dev.ironwright.workbench.claims.ClaimsPageViewModel;
-import dev.ironwright.workbench.claims.InductionViewModel;
+import dev.ironwright.workbench.claims.ProofMethod;
+import dev.ironwright.workbench.claims.ProofOptions;
+import dev.ironwright.workbench.claims.ProofTask;
 import dev.ironwright.workbench.claims.ReportLine;
+import dev.ironwright.workbench.claims.ResultInputs;
 import dev.ironwright.workbench.run.BannerViewModel;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.RunViewModel;
@@ -33,6 +36,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Tests that the window's view models show the same verdicts and warnings as the terminal.
 class FrontEndAgreementTest {
@@ -44,7 +48,8 @@ class FrontEndAgreementTest {
                     thrown -> {
                         throw new AssertionError(thrown);
                     });
-    private final BackgroundAnalyses samples = new BackgroundAnalyses(threads, (_, _) -> {});
+    private final BackgroundAnalyses samples =
+            new BackgroundAnalyses(threads, (_, _) -> {}, _ -> {});
 
     @ParameterizedTest
     @CsvSource({
@@ -121,15 +126,16 @@ class FrontEndAgreementTest {
         var loaded = Loader.load("lock");
         var instance =
                 loaded.model().within(Map.of("hosts", "2", "lastEpoch", "2"), Optional.empty());
-        var claims = new ClaimsPageViewModel(BackendServices.production(), threads);
-        claims.showClaims(loaded);
-        claims.induction()
-                .checkInduction(
-                        new ConfiguredModel(
-                                "lock", loaded, instance, Plan.DEFAULT.withWorkers(1), ""));
-        var done = (InductionViewModel.State.Finished) claims.induction().stateProperty().get();
+        var subject =
+                new ConfiguredModel("lock", loaded, instance, Plan.DEFAULT.withWorkers(1), "");
+        var method = ProofMethod.CHECK_INDUCTION;
+        var request = new ProofOptions().requestFor(method, instance.model());
+        var output =
+                new ProofTask(method, subject, request, new ResultInputs("", Set.of()))
+                        .run(new Control(), _ -> {});
+        var verdict = ReportLine.of(ReportLine.Style.TEXT, output.result().verdict().toString());
         assertAgrees(
-                ReportLine.of(done.subject(), new InductionDocument(done.report()).summaryReport()),
+                Values.prepend(verdict, output.lines()),
                 Run.of(
                         "induct",
                         "lock",

@@ -1,9 +1,7 @@
 package dev.ironwright.workbench;
 
+import dev.ironwright.workbench.claims.ClaimCommands;
 import dev.ironwright.workbench.claims.ClaimsPage;
-import dev.ironwright.workbench.claims.InductionView;
-import dev.ironwright.workbench.claims.InferenceView;
-import dev.ironwright.workbench.claims.ProofView;
 import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
@@ -17,41 +15,24 @@ record ClaimsPageFactory(
         SourceView sourceView,
         FileChoosers choosers) {
     ClaimsPage create() {
-        var inductionView =
-                new InductionView(
-                        viewModel.claims().induction(),
-                        viewModel.claimActions()::checkInduction,
-                        viewModel::openTrace);
-        var claimActions = viewModel.claimActions();
-        var inferenceView =
-                new InferenceView(
-                        viewModel.claims().inference(),
-                        claimActions::inferLemmas,
-                        () -> claimActions.insertLemmas(viewModel.notices()),
-                        claimActions.isSourceEditable(),
-                        viewModel::openTrace);
-        var proofView =
-                new ProofView(
-                        viewModel.claims().proof(),
-                        claimActions::proveClaims,
-                        () -> claimActions.insertProofLemmas(viewModel.notices()),
-                        claimActions.isSourceEditable(),
+        var actions = viewModel.claimActions();
+        var pageCommands =
+                new ClaimCommands(
+                        actions::startProof,
+                        actions.canCheck(),
+                        actions::insertLemmas,
+                        actions.isSourceEditable(),
                         viewModel::openTrace,
-                        span -> {
+                        location -> {
                             viewModel.pageProperty().set(Page.MODEL);
-                            sourceView.jumpTo(span.file().name(), span.firstLine(), 1);
-                        });
+                            sourceView.jumpTo(location.fileName(), location.line(), 1);
+                        },
+                        () -> viewModel.traceFiles().save(choosers));
         var checkSelectedButton = commands.runCommands().checkSelectedClaim().createButton();
         checkSelectedButton.setId("check-claim");
         var checkAllButton = commands.runCommands().checkAllClaims().createButton();
         checkAllButton.setId("check-claims");
         return new ClaimsPage(
-                viewModel.claims(),
-                viewModel::openTrace,
-                inductionView,
-                inferenceView,
-                proofView,
-                checkSelectedButton,
-                checkAllButton);
+                viewModel.claims(), pageCommands, checkSelectedButton, checkAllButton);
     }
 }

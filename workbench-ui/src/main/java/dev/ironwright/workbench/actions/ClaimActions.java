@@ -1,7 +1,12 @@
 package dev.ironwright.workbench.actions;
 
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.induct.LemmaInserter;
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.options.CommandLineBuilder;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
@@ -10,19 +15,21 @@ import dev.ironwright.workbench.bounds.SearchFormViewModel;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel.CheckTask;
-import dev.ironwright.workbench.claims.InferenceViewModel;
-import dev.ironwright.workbench.claims.ProofViewModel;
-import dev.ironwright.workbench.notices.NoticesViewModel;
+import dev.ironwright.workbench.claims.ProofMethod;
+import dev.ironwright.workbench.claims.ProofResult.Suggestion;
 import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.source.SourceViewModel;
+import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.state.WindowState;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /// Starts claim checks, induction checks and proofs of the open model, saving edits first.
 public final class ClaimActions {
@@ -33,6 +40,7 @@ public final class ClaimActions {
     private final WindowState workbench;
     private final BooleanBinding canCheck;
     private final BooleanBinding isSourceEditable;
+    private final List<Suggestion> pendingLemmas = new ArrayList<>();
 
     public ClaimActions(WindowState workbench) {
         this.workbench = workbench;
@@ -56,6 +64,15 @@ public final class ClaimActions {
                         source.conflictingFileProperty(),
                         form.validationError(),
                         claimsPage.isBusy());
+        claimsPage
+                .proof()
+                .resultProperty()
+                .subscribe(_ ->
+                        claimsPage.proof().currentTraces().stream()
+                                .filter(it -> it.violatedClaim().isPresent())
+                                .findFirst()
+                                .ifPresent(workbench.counterexamples()::keep));
+        workbench.pageProperty().subscribe(page -> claimsPage.setShown(page == Page.CLAIMS));
     }
 
     public BooleanBinding canCheck() {
@@ -64,9 +81,26 @@ public final class ClaimActions {
 
     public void checkSelectedClaim() {
         claimsPage
-                .selectedClaimProperty()
-                .get()
-                .ifPresent(claimName -> checkClaims(List.of(claimName)));
+                .selectedRow()
+                .ifPresent(row -> {
+                    var names = List.of(row.name());
+                    if (row.isLemma()) {
+                        withLemmas((model, completeModel) ->
+                                workbench.instantiateModel(
+                                        model,
+                                        _ ->
+                                                claimsPage.checkClaims(
+                                                        createCheckTask(
+                                                                model,
+                                                                names,
+                                                                form.instance(
+                                                                        completeModel, row.name()),
+                                                                names),
+                                                        List.of())));
+                    } else {
+                        checkClaims(names);
+                    }
+                });
     }
 
     /// Checks every claim, using a single search if that decides them all.
@@ -78,62 +112,85 @@ public final class ClaimActions {
         });
     }
 
-    /// Decides whether the chosen invariants are inductive.
-    public void checkInduction() {
-        withSavedModel(this::checkInduction);
+    /// Applies a method to the selected claims and lemmas.
+    public void startProof(ProofMethod method) {
+        withLemmas((model, completeModel) ->
+                workbench.instantiateModel(
+                        model,
+                        _ -> {
+                            try {
+                                startProof(method, model, completeModel);
+                            } catch (IllegalArgumentException e) {
+                                claimsPage.proof().showFailure(e);
+                            }
+                        }));
     }
 
-    /// Infers lemmas for the selected properties.
-    public void inferLemmas() {
+    /// Saves the model, and passes it to the callback both without and with its lemmas.
+    private void withLemmas(BiConsumer<Loaded, Loaded> callback) {
         withSavedModel(model -> {
             claimsPage.showClaims(model);
-            workbench.instantiateModel(
-                    model,
-                    _ -> {
-                        var modelNameOrPath = source.modelNameOrPathProperty().get();
-                        var inference = claimsPage.inference();
-                        var commandLine =
-                                form.inductionCommand(
-                                        "infer",
-                                        modelNameOrPath,
-                                        "--property",
-                                        inference.selectedNames());
-                        inference.inferLemmas(
-                                new ConfiguredModel(
-                                        modelNameOrPath,
-                                        model,
-                                        form.instanceWithAllClaims(model),
-                                        Plan.DEFAULT,
-                                        commandLine));
-                    });
+            claimsPage.withLemmas(
+                    it -> callback.accept(claimsPage.currentModel().orElseThrow(), it));
         });
     }
 
-    /// Proves the selected claims for all values of the bounds.
-    public void proveClaims(boolean infersLemmas) {
-        withSavedModel(model -> {
-            claimsPage.showClaims(model);
-            workbench.instantiateModel(model, _ -> proveClaims(model, infersLemmas));
-        });
-    }
-
-    private void proveClaims(Loaded model, boolean infersLemmas) {
-        var modelNameOrPath = source.modelNameOrPathProperty().get();
-        var selectedRequest = claimsPage.proof().selectedRequest(infersLemmas);
+    private void startProof(ProofMethod method, Loaded model, Loaded completeModel) {
+        var instance = form.instanceWithAllClaims(completeModel);
+        var selected =
+                claimsPage
+                        .proof()
+                        .options()
+                        .requestFor(
+                                method,
+                                method.isBounded() ? instance.model() : completeModel.model());
         var request =
-                form.options()
-                        .networkProperty()
-                        .get()
-                        .map(selectedRequest::withNetwork)
-                        .orElse(selectedRequest);
+                form.options().networkProperty().get().map(selected::withNetwork).orElse(selected);
+        // In a terminal, inference and a liveness proof are two commands.
+        boolean hasCommand =
+                method != ProofMethod.INFER_AND_PROVE
+                        || !ProofAttempt.requestsLiveness(model.model(), request);
         var subject =
                 new ConfiguredModel(
-                        modelNameOrPath,
+                        source.modelNameOrPathProperty().get(),
                         model,
-                        form.instanceWithAllClaims(model),
+                        instance,
                         Plan.DEFAULT,
-                        form.proofCommand(modelNameOrPath, request, infersLemmas));
-        claimsPage.proof().prove(subject, request, infersLemmas);
+                        hasCommand ? commandLine(method, request) : "");
+        claimsPage.startProof(method, subject, request);
+    }
+
+    private String commandLine(ProofMethod method, ProofRequest request) {
+        var model = source.modelNameOrPathProperty().get();
+        var command =
+                new StringBuilder(
+                        switch (method) {
+                            case PROVE -> form.proofCommand(model, request, false);
+                            case INFER_AND_PROVE -> form.proofCommand(model, request, true);
+                            case CHECK_INDUCTION ->
+                                    form.inductionCommand(
+                                            "induct",
+                                            model,
+                                            "--invariant",
+                                            request.propertyNames());
+                            case INFER_LEMMAS ->
+                                    form.inductionCommand(
+                                            "infer", model, "--property", request.propertyNames());
+                        });
+        request.scope()
+                .fixedBounds()
+                .forEach((name, value) ->
+                        command.append(" --set ")
+                                .append(CommandLineBuilder.shellQuoted(name + "=" + value)));
+        var limit = request.timeLimit();
+        if (!limit.equals(ProofRequest.DEFAULT.timeLimit())) {
+            command.append(" --max-time ")
+                    .append(
+                            limit.toMillisPart() == 0
+                                    ? limit.toSeconds() + "s"
+                                    : limit.toMillis() + "ms");
+        }
+        return command.toString();
     }
 
     /// True if the model is the user's own, so that lemmas can be inserted.
@@ -141,67 +198,78 @@ public final class ClaimActions {
         return isSourceEditable;
     }
 
-    /// Adds the selected lemmas to the protocol's class, and saves the model.
-    public void insertLemmas(NoticesViewModel notices) {
-        var inference = claimsPage.inference();
-        if (inference.stateProperty().get()
-                instanceof InferenceViewModel.State.Finished(var subject, _)) {
-            insert(
-                    it -> it.sourceWithLemmas(inference.selectedLemmas()),
-                    subject,
-                    inference::showError,
-                    notices);
+    /// Adds suggestions of the latest result to the protocol's class, and saves the model.
+    public void insertLemmas(List<Suggestion> suggestions) {
+        var state = source.compilationStateProperty().get();
+        if (state instanceof CompilationState.LoadFailed
+                && !source.hasUnsavedChangesProperty().get()) {
+            claimsPage
+                    .proof()
+                    .showError(
+                            "The model does not compile. Fix it on the Model page, and click Insert"
+                                    + " again.");
+            return;
         }
+        // Only the last callback waits for a compilation, so it inserts for earlier clicks too.
+        if (!(state instanceof CompilationState.Compiling)) {
+            pendingLemmas.clear();
+        }
+        pendingLemmas.addAll(suggestions);
+        var lemmas = Values.map(pendingLemmas, Suggestion::toLemma);
+        boolean areProofOnly =
+                claimsPage
+                        .proof()
+                        .resultProperty()
+                        .get()
+                        .filter(it -> it.method().isBounded())
+                        .isEmpty();
+        source.withCurrentModel(model -> insert(model, lemmas, areProofOnly));
     }
 
-    /// Adds the selected lemmas of a proof to the protocol's class, and saves the model.
-    public void insertProofLemmas(NoticesViewModel notices) {
-        var proof = claimsPage.proof();
-        if (proof.stateProperty().get() instanceof ProofViewModel.State.Finished(var subject, _)) {
-            insert(
-                    it -> it.sourceWithProofOnlyLemmas(proof.selectedLemmas()),
-                    subject,
-                    proof::showError,
-                    notices);
-        }
-    }
-
-    private void insert(
-            Function<LemmaInserter, SourceFile> insertion,
-            ConfiguredModel subject,
-            Consumer<String> showError,
-            NoticesViewModel notices) {
-        var insertionPoint = LemmaInserter.of(subject.loadedModel()).orElseThrow();
-        var originalSource = insertionPoint.protocolSpan().file();
+    private void insert(Loaded model, List<InferredLemma> lemmas, boolean areProofOnly) {
+        pendingLemmas.clear();
+        var span = LemmaInserter.of(model).orElseThrow().protocolSpan();
         var openFile =
                 source.openFilesProperty().get().stream()
-                        .filter(file -> file.shortName().equals(originalSource.simpleName()))
                         .filter(file ->
                                 file.textProperty()
                                         .get()
                                         .lines()
                                         .toList()
-                                        .equals(originalSource.lines()))
+                                        .equals(span.file().lines()))
                         .findFirst();
         if (openFile.isEmpty()) {
-            showError.accept(
-                    "The source differs from the model that the lemmas are for. Save your"
-                            + " changes, open the model without a variant, and infer the lemmas"
-                            + " again.");
+            claimsPage
+                    .proof()
+                    .showError(
+                            "The editor's source differs from the compiled model. Open the model"
+                                    + " without a variant, and click Insert again.");
             return;
         }
-        var editedSource =
-                new SourceFile(originalSource.name(), openFile.get().textProperty().get());
-        var insertionSpan =
-                new Span(
-                        editedSource,
-                        insertionPoint.protocolSpan().firstLine(),
-                        insertionPoint.protocolSpan().lastLine());
-        openFile.get().textProperty().set(insertion.apply(new LemmaInserter(insertionSpan)).text());
-        source.saveAndCompile();
-        notices.showInformation(
-                "Inserted the lemmas into %s. Check or prove the edited model again."
-                        .formatted(originalSource.simpleName()));
+        var text = openFile.get().textProperty();
+        var inserter =
+                new LemmaInserter(
+                        new Span(
+                                new SourceFile(span.file().name(), text.get()),
+                                span.firstLine(),
+                                span.lastLine()));
+        var knownSource = new StringBuilder();
+        model.sources().files().forEach(it -> knownSource.append(it.text()));
+        var missing = new ArrayList<InferredLemma>();
+        for (var lemma : lemmas) {
+            if (!LemmaInserter.declares(knownSource.toString(), lemma)) {
+                missing.add(inserter.adapt(lemma, knownSource.toString()));
+                knownSource.append(missing.getLast().javaSource());
+            }
+        }
+        if (!missing.isEmpty()) {
+            text.set(
+                    (areProofOnly
+                                    ? inserter.sourceWithProofOnlyLemmas(missing)
+                                    : inserter.sourceWithLemmas(missing))
+                            .text());
+            source.saveAndCompile();
+        }
     }
 
     private void checkClaims(List<String> claimNames) {
@@ -258,28 +326,5 @@ public final class ClaimActions {
         return new CheckTask(
                 claimNames,
                 new ConfiguredModel(modelNameOrPath, model, instance, searchPlan, commandLine));
-    }
-
-    private void checkInduction(Loaded model) {
-        claimsPage.showClaims(model);
-        workbench.instantiateModel(
-                model,
-                _ -> {
-                    var modelNameOrPath = source.modelNameOrPathProperty().get();
-                    var induction = claimsPage.induction();
-                    var commandLine =
-                            form.inductionCommand(
-                                    "induct",
-                                    modelNameOrPath,
-                                    "--invariant",
-                                    induction.commandLineInvariants());
-                    induction.checkInduction(
-                            new ConfiguredModel(
-                                    modelNameOrPath,
-                                    model,
-                                    form.instanceWithAllClaims(model),
-                                    Plan.DEFAULT,
-                                    commandLine));
-                });
     }
 }

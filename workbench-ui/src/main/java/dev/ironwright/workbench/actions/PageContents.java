@@ -101,7 +101,7 @@ record PageContents(WindowState workbench) {
             return summary;
         }
         var claims = workbench.claims();
-        claims.rowsProperty().get().forEach(row -> summary.addStatus(row.name(), row.status()));
+        claims.allRowsProperty().get().forEach(row -> summary.addStatus(row.name(), row.status()));
         claims.proof().currentReport().ifPresent(summary::addProofReport);
         claims.evidenceProperty()
                 .get()

@@ -72,7 +72,7 @@ public final class TraceFiles {
         return Bindings.createBooleanBinding(
                 () -> currentTrace().isPresent() || pageContents.hasResults(),
                 workbench.claims().rowsProperty(),
-                workbench.claims().proof().stateProperty(),
+                workbench.claims().proof().resultProperty(),
                 workbench.searchRun().stateProperty(),
                 workbench.pageProperty(),
                 workbench.trace().displayedTraceProperty(),

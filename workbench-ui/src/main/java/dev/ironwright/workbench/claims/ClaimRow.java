@@ -4,18 +4,24 @@ import dev.ironwright.invariants.internal.status.ClaimStatus;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.invariants.report.TextFormat;
 
+import java.util.Optional;
+
 /// A row of the claims table: a claim and its latest result.
 ///
 /// @param docComment the claim's doc comment, or empty
 /// @param status the result of all searches and proofs of the current source
 /// @param isBeingChecked whether the claim is being checked
+/// @param isLemma whether the claim is `@ProofOnly`
+/// @param outdatedStatus the status before the source or settings changed, if there is no newer one
 public record ClaimRow(
         String name,
         ClaimKind kind,
         String docComment,
         ClaimFinding finding,
         ClaimStatus status,
-        boolean isBeingChecked) {
+        boolean isBeingChecked,
+        boolean isLemma,
+        Optional<ClaimStatus> outdatedStatus) {
 
     String evaluationCountText() {
         return finding.evidence().isEmpty()
@@ -29,15 +35,13 @@ public record ClaimRow(
                 .orElse("");
     }
 
-    ClaimRow withFinding(ClaimFinding newFinding) {
-        return new ClaimRow(name, kind, docComment, newFinding, status, false);
+    String kindText() {
+        return isLemma ? "lemma" : kind.displayName();
     }
 
-    ClaimRow withBeingChecked(boolean checkInProgress) {
-        return new ClaimRow(name, kind, docComment, finding, status, checkInProgress);
-    }
-
-    ClaimRow withStatus(ClaimStatus newStatus) {
-        return new ClaimRow(name, kind, docComment, finding, newStatus, isBeingChecked);
+    String verdictText() {
+        return outdatedStatus
+                .map(it -> it.verdict().label() + " (outdated)")
+                .orElse(status.verdict().label());
     }
 }

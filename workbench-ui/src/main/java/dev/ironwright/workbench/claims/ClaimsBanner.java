@@ -1,9 +1,8 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.workbench.claims.ProofViewModel.State;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.run.Banner;
 
 import javafx.beans.binding.Bindings;
@@ -22,89 +21,140 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
 
     /// Returns the banner, or empty if the model has no claims.
     public ObjectBinding<Optional<Banner>> binding() {
+        var proof = claimsPage.proof();
         return Bindings.createObjectBinding(
                 () ->
-                        Optional.of(claimsPage.rowsProperty().get())
-                                .filter(claimRows -> !claimRows.isEmpty())
-                                .map(this::claimsBanner),
+                        Optional.of(countedRows())
+                                .filter(rows -> !rows.isEmpty())
+                                .map(rows -> activityBanner().orElseGet(() -> resultBanner(rows))),
                 claimsPage.evidenceProperty(),
-                claimsPage.rowsProperty(),
+                claimsPage.allRowsProperty(),
+                claimsPage.inputsProperty(),
                 claimsPage.statusText(),
-                claimsPage.warningProperty(),
-                claimsPage.inference().stateProperty(),
-                claimsPage.proof().stateProperty(),
-                claimsPage.proof().outdatedProperty(),
+                proof.resultProperty(),
+                proof.progressProperty(),
+                proof.errorProperty(),
+                proof.isBusy(),
                 modelName);
     }
 
-    private Banner claimsBanner(List<ClaimRow> claimRows) {
+    /// Omits the lemmas, unless they fail or the model has no other claims.
+    private List<ClaimRow> countedRows() {
+        var rows = claimsPage.allRowsProperty().get();
+        return rows.stream().allMatch(ClaimRow::isLemma)
+                ? rows
+                : Values.filter(rows, it -> !it.isLemma() || it.status().verdict().isFailure());
+    }
+
+    private Optional<Banner> activityBanner() {
+        var proof = claimsPage.proof();
         var statusText = claimsPage.statusText().get();
         if (!statusText.isEmpty()) {
-            return new Banner(Severity.WORKING, "Checking " + modelName.getValue(), statusText, "");
+            return Optional.of(
+                    new Banner(
+                            Severity.WORKING, "Checking " + modelName.getValue(), statusText, ""));
         }
-        if (claimsPage.proof().stateProperty().get() instanceof State.Running(var progressText)) {
-            return new Banner(
-                    Severity.WORKING, "Proving " + modelName.getValue(), progressText, "");
+        if (proof.isBusy().get()) {
+            return proof.runningTask()
+                    .map(task ->
+                            new Banner(
+                                    Severity.WORKING,
+                                    (task.method().isBounded()
+                                                    ? "Checking induction for "
+                                                    : "Proving ")
+                                            + modelName.getValue(),
+                                    proof.progressProperty().get(),
+                                    "",
+                                    proof.isCurrent(task.inputs())
+                                            ? ""
+                                            : "The model has changed. This run continues for the"
+                                                  + " earlier version; click Cancel to stop it."));
         }
-        if (claimRows.stream()
-                .allMatch(row -> row.status().verdict() == ClaimVerdict.NOT_CHECKED)) {
-            return uncheckedClaimsBanner(claimRows.size());
-        }
-        var severity =
-                claimsPage.warningProperty().get().isEmpty()
-                        ? overallSeverity(claimRows)
-                        : Severity.NEUTRAL;
-        var knownViolations =
-                Stream.concat(
-                                claimsPage.evidenceProperty().get().failures().stream(),
-                                claimsPage.inference().violationsAtOtherBounds().stream()
-                                        .map(ReportLine::text))
-                        .toList();
-        boolean hasCaveats =
-                severity != Severity.BAD
-                        && knownViolations.isEmpty()
-                        && doubtfulProof().filter(it -> it.proofReport().isProved()).isPresent();
-        return new Banner(
-                hasCaveats || (severity == Severity.GOOD && !knownViolations.isEmpty())
-                        ? Severity.CAUTION
-                        : severity,
-                hasCaveats ? "Proved with caveats: " + modelName.getValue() : headline(claimRows),
-                formatVerdictCounts(claimRows) + describeBounds(claimRows),
-                "",
-                severity == Severity.BAD
-                        ? ""
-                        : knownViolations.stream().findFirst().orElseGet(this::proofWarning));
+        return Optional.of(proof.errorProperty().get())
+                .filter(it -> !it.isEmpty())
+                .map(it -> new Banner(Severity.CAUTION, "The command could not run", it, ""));
     }
 
-    private String proofWarning() {
-        return doubtfulProof().map(it -> it.verdictSentence().toString()).orElse("");
-    }
-
-    /// Returns the current proof if it failed, or met false or vacuous claims.
-    private Optional<ProofDocument> doubtfulProof() {
-        var proof = claimsPage.proof();
-        return proof.stateProperty().get() instanceof State.Finished(var _, var document)
-                        && document.verdictSentence().severity() != Severity.GOOD
-                        && !proof.outdatedProperty().get()
-                ? Optional.of(document)
-                : Optional.empty();
-    }
-
-    /// Shows the verdict of a current proof, or else how to check the claims.
-    private Banner uncheckedClaimsBanner(int claimCount) {
-        var proof = claimsPage.proof();
-        if (proof.stateProperty().get() instanceof State.Finished(var _, var document)
-                && !proof.outdatedProperty().get()) {
-            var verdict = document.verdictSentence();
+    private Banner resultBanner(List<ClaimRow> rows) {
+        var severity = overallSeverity(rows);
+        var counts = formatVerdictCounts(rows) + describeBounds(rows);
+        if (severity == Severity.BAD) {
+            return new Banner(severity, headline(rows), counts, "");
+        }
+        var knownFailure = claimsPage.evidenceProperty().get().failures().stream().findFirst();
+        var result = claimsPage.proof().currentResult();
+        var doubtful =
+                Stream.concat(result.stream(), claimsPage.proof().currentProof().stream())
+                        .filter(it -> it.verdict().severity() != Severity.GOOD)
+                        .findFirst();
+        if (doubtful.isPresent()) {
+            var verdict = doubtful.get().verdict();
             return new Banner(
                     verdict.severity(),
-                    verdict.openingWords() + modelName.getValue(),
-                    verdict.text(),
+                    proofHeadline(doubtful.get()),
+                    formatVerdictCounts(
+                                    Values.filter(
+                                            rows,
+                                            it ->
+                                                    it.status().verdict()
+                                                            != ClaimVerdict.NOT_CHECKED))
+                            + describeBounds(rows),
+                    "",
+                    knownFailure.orElse(doubtful.get().isProved() ? verdict.toString() : ""));
+        }
+        if (knownFailure.isPresent()) {
+            return new Banner(
+                    Severity.CAUTION,
+                    modelName.getValue() + " has a known failure",
+                    counts,
+                    "",
+                    knownFailure.get());
+        }
+        if (rows.stream().allMatch(row -> row.status().verdict() == ClaimVerdict.NOT_CHECKED)) {
+            return result.map(it ->
+                            new Banner(
+                                    Severity.NEUTRAL,
+                                    modelName.getValue() + " · " + it.verdict(),
+                                    counts,
+                                    ""))
+                    .orElseGet(() -> uncheckedBanner(rows));
+        }
+        boolean isPartlyOutdated = rows.stream().anyMatch(it -> it.outdatedStatus().isPresent());
+        return new Banner(
+                severity == Severity.GOOD && isPartlyOutdated ? Severity.NEUTRAL : severity,
+                headline(rows),
+                counts,
+                "");
+    }
+
+    private String proofHeadline(ProofResult result) {
+        if (result.isProved()) {
+            return "Proved with caveats: " + modelName.getValue();
+        }
+        var failed = result.failedClaims();
+        if (failed.isEmpty()) {
+            return "Not proved: " + modelName.getValue();
+        }
+        return "%s: %s"
+                .formatted(
+                        result.method().isBounded() ? "Not inductive" : "Not proved",
+                        failed.size() > MAX_NAMED_CLAIMS
+                                ? pluralize(failed.size(), "claim")
+                                : String.join(", ", failed));
+    }
+
+    private Banner uncheckedBanner(List<ClaimRow> rows) {
+        if (claimsPage.proof().resultProperty().get().isPresent()
+                || rows.stream().anyMatch(it -> it.outdatedStatus().isPresent())) {
+            return new Banner(
+                    Severity.NEUTRAL,
+                    "The results of %s are outdated".formatted(modelName.getValue()),
+                    "The source or the settings have changed. Check or prove the claims again.",
                     "");
         }
         return new Banner(
                 Severity.NEUTRAL,
-                "%s has %s".formatted(modelName.getValue(), pluralize(claimCount, "claim")),
+                "%s has %s".formatted(modelName.getValue(), pluralize(rows.size(), "claim")),
                 "Press Shift+F7 to check all claims, or F7 to check the selected one.",
                 "");
     }

@@ -1,18 +1,19 @@
 package dev.ironwright.workbench.claims;
 
-import javafx.beans.value.ObservableValue;
-import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimStatus;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
-import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
-import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.workbench.bounds.SearchFormViewModel;
+import dev.ironwright.workbench.results.store.ResultStore;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
-import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
@@ -20,49 +21,54 @@ import javafx.beans.binding.StringBinding;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.ReadOnlyStringProperty;
-import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 
 import java.util.ArrayDeque;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.function.Function;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/// Tracks the result of each claim. Checks claims together in one search, then individually if
-/// a violation ended that search before they were decided.
+/// Tracks the result of each claim and lemma. Checks claims together in one search, then
+/// individually if a violation ended that search before they were decided.
 public final class ClaimsPageViewModel {
 
-    private static final ClaimStatus EDITED =
-            new ClaimStatus(
-                    ClaimVerdict.NOT_CHECKED, "", "The source has changed. Check the claim again.");
-
     private final Threads threads;
+    private final ResultStore store;
+    private final SearchFormViewModel form;
     private final ClaimSearch claimSearch;
-    private final InductionViewModel induction;
-    private final InferenceViewModel inference;
+    private final ClaimCatalog catalog;
     private final ProofViewModel proof;
+    private final ClaimExplanation explanation;
     private final ReadOnlyObjectWrapper<List<ClaimRow>> rows =
             new ReadOnlyObjectWrapper<>(List.of());
+    private final ObjectProperty<List<ClaimRow>> allRows = new SimpleObjectProperty<>(List.of());
+    private final ObjectProperty<ResultInputs> inputs =
+            new SimpleObjectProperty<>(ResultInputs.UNKNOWN);
     private final ObjectProperty<Optional<String>> selectedClaimName =
             new SimpleObjectProperty<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<List<ReportLine>> explanation =
-            new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Optional<CheckTask>> runningTask =
-            new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyStringWrapper outdatedWarning = new ReadOnlyStringWrapper("");
+    private final ObjectProperty<Optional<CheckTask>> runningTask =
+            new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyObjectWrapper<ClaimEvidence> claimEvidence =
             new ReadOnlyObjectWrapper<>(ClaimEvidence.NONE);
-    private boolean isSourceEdited;
     private final StringBinding statusText;
+    private final ObservableValue<Optional<DisplayedTrace>> currentTrace;
     private final BooleanBinding isBusy =
             Bindings.createBooleanBinding(() -> runningTask.get().isPresent(), runningTask);
     private final Queue<CheckTask> pendingTasks = new ArrayDeque<>();
-    private Optional<Loaded> currentModel = Optional.empty();
-    private final BackgroundJob<Void> explanationJob;
+    private final Map<String, ClaimFinding> findings = new HashMap<>();
+    private ClaimResults results = new ClaimResults();
+    private ResultInputs taskInputs = ResultInputs.UNKNOWN;
+    private String version = "";
+    private boolean isSourceEdited;
 
     /// A set of claims to check in one search.
     public record CheckTask(List<String> claimNames, ConfiguredModel subject) {
@@ -78,37 +84,50 @@ public final class ClaimsPageViewModel {
         }
     }
 
-    public ClaimsPageViewModel(BackendServices services, Threads threads) {
+    record StoredClaims(ClaimResults.Snapshot results, ProofViewModel.Snapshot proof) {}
+
+    public ClaimsPageViewModel(
+            BackendServices services,
+            Threads threads,
+            ResultStore store,
+            SearchFormViewModel form) {
         this.threads = threads;
-        explanationJob = new BackgroundJob<>(threads);
+        this.store = store;
+        this.form = form;
+        explanation = new ClaimExplanation(threads);
         claimSearch = new ClaimSearch(services.modelChecker(), threads);
-        induction = new InductionViewModel(threads);
-        inference = new InferenceViewModel(threads);
-        proof =
-                new ProofViewModel(
-                        threads,
-                        (request, report) ->
-                                setEvidence(claimEvidence.get().withProof(request, report)));
-        inference.stateProperty().subscribe(this::addInferredViolations);
+        proof = new ProofViewModel(threads, inputs, this::onProofDone);
+        catalog = new ClaimCatalog(threads, this::refresh, proof::showFailure);
         statusText =
                 Bindings.createStringBinding(
                         this::computeStatusText, runningTask, claimSearch.progressProperty());
+        currentTrace =
+                Bindings.createObjectBinding(
+                        this::findCurrentTrace,
+                        inputs,
+                        explanation.linesProperty(),
+                        proof.resultProperty());
         selectedClaimName.subscribe(_ -> updateExplanation());
     }
 
-    /// One row for each checkable claim, sorted by kind.
+    /// One row for each claim that a search checks, sorted by kind.
     public ReadOnlyObjectProperty<List<ClaimRow>> rowsProperty() {
         return rows.getReadOnlyProperty();
     }
 
-    /// The name of the selected claim.
+    /// The rows of the claims, followed by those of the `@ProofOnly` lemmas.
+    public ReadOnlyObjectProperty<List<ClaimRow>> allRowsProperty() {
+        return allRows;
+    }
+
+    /// The name of the claim whose details are shown.
     public ObjectProperty<Optional<String>> selectedClaimProperty() {
         return selectedClaimName;
     }
 
     /// The explanation of the selected claim's verdict.
     public ReadOnlyObjectProperty<List<ReportLine>> explanationProperty() {
-        return explanation.getReadOnlyProperty();
+        return explanation.linesProperty();
     }
 
     /// The running check and its progress, or an empty string.
@@ -116,150 +135,224 @@ public final class ClaimsPageViewModel {
         return statusText;
     }
 
-    /// A warning that the results are outdated, or an empty string.
-    public ReadOnlyStringProperty warningProperty() {
-        return outdatedWarning.getReadOnlyProperty();
-    }
-
     /// True while claims are checked.
     public BooleanBinding isBusy() {
         return isBusy;
-    }
-
-    public InductionViewModel induction() {
-        return induction;
-    }
-
-    public InferenceViewModel inference() {
-        return inference;
     }
 
     public ProofViewModel proof() {
         return proof;
     }
 
-    /// The proofs and violations of the current model.
+    /// The proofs and violations of the current model, without outdated ones.
     public ReadOnlyObjectProperty<ClaimEvidence> evidenceProperty() {
         return claimEvidence.getReadOnlyProperty();
     }
 
-    /// Adds the result of an analysis, unless it belongs to another model or version.
-    public void addEvidence(Loaded model, UnaryOperator<ClaimEvidence> update) {
-        if (currentModel.filter(model::equals).isPresent()) {
-            setEvidence(update.apply(claimEvidence.get()));
+    /// The trace of the selected claim's failure, or else of the proof; never an outdated one.
+    public ObservableValue<Optional<DisplayedTrace>> currentTraceProperty() {
+        return currentTrace;
+    }
+
+    private Optional<DisplayedTrace> findCurrentTrace() {
+        var lines = new ArrayList<ReportLine>();
+        if (selectedRow().filter(it -> it.status().verdict().isFailure()).isPresent()) {
+            lines.addAll(explanationProperty().get());
         }
+        selectedClaimName
+                .get()
+                .filter(_ -> proof.currentResult().isPresent())
+                .flatMap(proof::outcomeOf)
+                .ifPresent(it -> lines.addAll(proof.render(it.lines())));
+        return Stream.concat(
+                        lines.stream().flatMap(it -> it.trace().stream()),
+                        proof.currentTraces().stream())
+                .findFirst();
     }
 
-    private void setEvidence(ClaimEvidence evidence) {
-        if (!evidence.equals(claimEvidence.get())) {
-            claimEvidence.set(evidence);
-            updateRows(row -> row);
-            updateExplanation();
-        }
+    ObservableValue<ResultInputs> inputsProperty() {
+        return inputs;
     }
 
-    private void addInferredViolations(InferenceViewModel.State state) {
-        if (state instanceof InferenceViewModel.State.Finished(var subject, var result)) {
-            addEvidence(
-                    subject.loadedModel(),
-                    it -> it.withInference(result.outcome(), subject.instance()));
-        }
+    /// Returns the model to which the current results belong.
+    public Optional<Loaded> currentModel() {
+        return catalog.model();
     }
 
-    /// While the source differs from the compiled model, no claim has a status.
-    public void setSourceEdited(boolean isEdited) {
-        if (isSourceEdited != isEdited) {
-            isSourceEdited = isEdited;
-            updateRows(row -> row);
-            updateExplanation();
-        }
+    /// Lists the lemmas, and passes the current model to the callback with them as claims.
+    public void withLemmas(Consumer<Loaded> callback) {
+        catalog.withLemmas(callback);
     }
 
-    private ClaimRow withStatus(ClaimRow row) {
-        return row.withStatus(
-                isSourceEdited
-                        ? EDITED
-                        : claimEvidence.get().statusOf(row.name(), row.finding().status()));
-    }
-
-    private static boolean hasFailed(ClaimRow row) {
-        return row.status().verdict().isFailure();
+    /// Lemmas are listed only while the page is shown, so that they do not delay other work.
+    public void setShown(boolean isShown) {
+        catalog.setListsLemmas(isShown);
     }
 
     public Optional<ClaimRow> selectedRow() {
-        return selectedClaimName.get().flatMap(this::findRow);
+        return allRows.get().stream()
+                .filter(row -> selectedClaimName.get().equals(Optional.of(row.name())))
+                .findFirst();
     }
 
-    /// Lists the claims of a model, discarding the results of any other model or version.
+    Optional<Span> sourceOf(String claimName) {
+        return catalog.entries().stream()
+                .filter(it -> it.name().equals(claimName))
+                .findFirst()
+                .flatMap(ClaimCatalog.Entry::source);
+    }
+
+    /// Adds the result of an analysis, unless it belongs to another model or version.
+    public void addEvidence(Loaded model, UnaryOperator<ClaimEvidence> update) {
+        if (isLoaded(model)) {
+            results.addEvidence(version, true, update);
+            refreshAndSave();
+        }
+    }
+
+    /// Starts a proof of the current model.
+    public void startProof(ProofMethod method, ConfiguredModel subject, ProofRequest request) {
+        assert isLoaded(subject.loadedModel());
+        proof.start(
+                new ProofTask(
+                        method, subject, request, ResultInputs.of(version, form).usedBy(method)));
+    }
+
+    private void onProofDone(ProofTask task, ProofTask.Output output) {
+        results.addProofs(output.addEvidence().apply(ClaimEvidence.NONE), task.inputs());
+        results.addEvidence(
+                task.inputs().version(),
+                isLoaded(task.subject().loadedModel()),
+                output.addEvidence());
+        refreshAndSave();
+        selectOneOf(row -> output.result().failedClaims().contains(row.name()));
+    }
+
+    /// While the source differs from the compiled model, every result is outdated.
+    public void setSourceEdited(boolean isEdited) {
+        if (isSourceEdited != isEdited) {
+            isSourceEdited = isEdited;
+            refresh();
+        }
+    }
+
+    /// Lists the claims of a version of the open model. Results of other versions become outdated.
     public void showClaims(Loaded model) {
-        if (currentModel.filter(model::equals).isPresent()) {
+        if (isLoaded(model)) {
             return;
         }
+        boolean isFirstVersion = catalog.model().isEmpty();
         cancel();
-        currentModel = Optional.of(model);
-        claimEvidence.set(ClaimEvidence.NONE);
-        outdatedWarning.set("");
-        rows.set(
-                model.model().claims().stream()
-                        .map(claim -> uncheckedRow(model, claim))
-                        .filter(row -> row.kind().canBeOmitted())
-                        .sorted(Comparator.comparing(ClaimRow::kind))
-                        .toList());
-        selectedClaimName.set(rows.get().stream().findFirst().map(ClaimRow::name));
-        induction.showInvariants(model);
-        inference.showInvariants(model);
-        proof.showClaims(model);
+        proof.showError("");
+        version = store.fingerprintOf(model).orElseGet(() -> UUID.randomUUID().toString());
+        results.startVersion(version);
+        catalog.setModel(model);
+        refresh();
+        if (isFirstVersion) {
+            var openResults = results;
+            store.load(
+                    model,
+                    StoredClaims.class,
+                    stored ->
+                            stored.filter(_ -> results.equals(openResults))
+                                    .ifPresent(it -> restore(it.value())));
+        }
+    }
+
+    private void restore(StoredClaims stored) {
+        results.restore(stored.results);
+        proof.restore(stored.proof);
+        refresh();
+        proof.currentResult()
+                .ifPresent(it -> selectOneOf(row -> it.failedClaims().contains(row.name())));
+    }
+
+    /// Forgets the open model. Its results stay in the store.
+    public void clear() {
+        cancel();
+        catalog.clear();
+        proof.clear();
+        findings.clear();
+        results = new ClaimResults();
+        version = "";
+        refresh();
+    }
+
+    /// Updates the statuses. Call it when the bounds or options change.
+    public void refresh() {
+        inputs.set(
+                isSourceEdited || version.isEmpty()
+                        ? ResultInputs.UNKNOWN
+                        : ResultInputs.of(version, form));
+        claimEvidence.set(results.evidenceFor(inputs.get()));
+        allRows.set(Values.map(catalog.entries(), this::rowOf));
+        rows.set(Values.filter(allRows.get(), it -> !it.isLemma()));
+        if (selectedRow().isEmpty()) {
+            selectedClaimName.set(allRows.get().stream().findFirst().map(ClaimRow::name));
+        }
         updateExplanation();
     }
 
-    private static ClaimRow uncheckedRow(Loaded model, ClaimType claim) {
+    private void refreshAndSave() {
+        refresh();
+        catalog.model()
+                .ifPresent(it ->
+                        store.save(it, new StoredClaims(results.snapshot(), proof.snapshot())));
+    }
+
+    private ClaimRow rowOf(ClaimCatalog.Entry claim) {
+        var name = claim.name();
+        var status = results.updateStatus(name, inputs.get());
         return new ClaimRow(
-                claim.name(),
-                ClaimKind.of(model.model(), claim.name()),
-                model.sources().doc(claim.record()).orElse("").strip(),
-                ClaimFinding.UNCHECKED,
-                ClaimStatus.UNCHECKED,
-                false);
+                name,
+                claim.kind(),
+                claim.docComment(),
+                results.isSearchCurrent(name, inputs.get())
+                        ? findingOf(name)
+                        : ClaimFinding.UNCHECKED,
+                status,
+                runningTask.get().filter(it -> it.claimNames().contains(name)).isPresent(),
+                claim.isLemma(),
+                results.outdatedStatus(name, status));
     }
 
-    public void clear() {
-        cancel();
-        claimEvidence.set(ClaimEvidence.NONE);
-        currentModel = Optional.empty();
-        rows.set(List.of());
-        induction.clear();
-        inference.clear();
-        proof.clear();
-        selectedClaimName.set(Optional.empty());
-        outdatedWarning.set("");
+    private ClaimFinding findingOf(String claimName) {
+        return findings.getOrDefault(claimName, ClaimFinding.UNCHECKED);
     }
 
-    /// Warns that the source, bounds or options have changed since the claims were checked.
-    public void markOutdated() {
-        proof.markOutdated();
-        if (rows.get().stream().anyMatch(row -> row.finding().evidence().isPresent())) {
-            outdatedWarning.set("These results predate your last changes. Check the claims again.");
-        }
+    private boolean isLoaded(Loaded model) {
+        return catalog.model().filter(model::equals).isPresent();
+    }
+
+    private void selectOneOf(Predicate<ClaimRow> condition) {
+        selectedRow()
+                .filter(condition)
+                .or(() -> allRows.get().stream().filter(condition).findFirst())
+                .ifPresent(row -> selectedClaimName.set(Optional.of(row.name())));
     }
 
     /// Updates all claims from a completed search.
     public void applyResult(ConfiguredModel subject, LivenessReport result) {
-        if (currentModel.filter(subject.loadedModel()::equals).isPresent()) {
-            outdatedWarning.set("");
-            claimEvidence.set(claimEvidence.get().withSearch(result));
-            var evidence = new SearchEvidence(subject, result, result.report().census().elapsed());
-            updateRows(row ->
-                    row.withFinding(
-                            ClaimFinding.of(row.name(), evidence)
-                                    .orEarlierResult(row.finding(), subject)));
-            if (selectedRow().filter(ClaimsPageViewModel::hasFailed).isEmpty()) {
-                rows.get().stream()
-                        .filter(ClaimsPageViewModel::hasFailed)
-                        .findFirst()
-                        .ifPresent(row -> selectedClaimName.set(Optional.of(row.name())));
-            }
-            updateExplanation();
+        if (!isLoaded(subject.loadedModel())) {
+            return;
         }
+        var evidence = new SearchEvidence(subject, result, result.report().census().elapsed());
+        boolean hasSameSettings = subject.commandLine().equals(form.commandLine().get());
+        var searchInputs = hasSameSettings ? ResultInputs.of(version, form) : ResultInputs.UNKNOWN;
+        for (var row : rows.get()) {
+            addFinding(
+                    row.name(),
+                    ClaimFinding.of(row.name(), evidence)
+                            .orEarlierResult(findingOf(row.name()), subject),
+                    searchInputs);
+        }
+        addEvidence(subject.loadedModel(), it -> it.withSearch(result));
+        selectOneOf(row -> row.status().verdict().isFailure());
+    }
+
+    private void addFinding(String claimName, ClaimFinding finding, ResultInputs searchInputs) {
+        findings.put(claimName, finding);
+        results.addSearch(claimName, finding.status(), searchInputs);
     }
 
     /// Checks claims in one search, then individually if a failure left them undecided. Claims
@@ -268,7 +361,8 @@ public final class ClaimsPageViewModel {
     /// @param individualTasks one search for each claim
     public void checkClaims(CheckTask combinedTask, List<CheckTask> individualTasks) {
         if (!isBusy.get()) {
-            outdatedWarning.set("");
+            proof.showError("");
+            taskInputs = ResultInputs.of(version, form);
             pendingTasks.clear();
             pendingTasks.add(combinedTask);
             pendingTasks.addAll(individualTasks);
@@ -285,89 +379,57 @@ public final class ClaimsPageViewModel {
     private String computeStatusText() {
         return runningTask
                 .get()
-                .map(activeTask ->
-                        (activeTask.label() + "  " + claimSearch.progressProperty().get()).strip())
+                .map(task -> (task.label() + "  " + claimSearch.progressProperty().get()).strip())
                 .orElse("");
     }
 
     private void startNextTask() {
         runningTask.set(Optional.ofNullable(pendingTasks.poll()));
-        var claimNames = runningTask.get().map(CheckTask::claimNames).orElse(List.of());
-        updateRows(row -> row.withBeingChecked(claimNames.contains(row.name())));
+        refresh();
         runningTask
                 .get()
-                .ifPresent(activeTask ->
+                .ifPresent(task ->
                         claimSearch.start(
-                                activeTask.subject(),
-                                evidence -> onTaskDone(activeTask, evidence),
-                                throwable -> onTaskFailed(activeTask, throwable)));
+                                task.subject(),
+                                evidence -> onTaskDone(task, evidence),
+                                throwable -> onTaskFailed(task, throwable)));
     }
 
-    private void onTaskDone(CheckTask finishedTask, SearchEvidence evidence) {
-        if (currentModel.filter(finishedTask.subject().loadedModel()::equals).isPresent()) {
-            claimEvidence.set(claimEvidence.get().withSearch(evidence.livenessReport()));
-            storeFindings(finishedTask, claimName -> ClaimFinding.of(claimName, evidence));
+    private void onTaskDone(CheckTask task, SearchEvidence evidence) {
+        if (isLoaded(task.subject().loadedModel())) {
+            task.claimNames()
+                    .forEach(it -> addFinding(it, ClaimFinding.of(it, evidence), taskInputs));
+            addEvidence(
+                    task.subject().loadedModel(), it -> it.withSearch(evidence.livenessReport()));
         }
-        pendingTasks.removeIf(queuedTask ->
-                queuedTask.claimNames().stream().noneMatch(this::needsSeparateSearch));
+        pendingTasks.removeIf(queued ->
+                queued.claimNames().stream().noneMatch(it -> findingOf(it).needsSeparateSearch()));
         startNextTask();
     }
 
-    private boolean needsSeparateSearch(String claimName) {
-        return findRow(claimName).filter(row -> row.finding().needsSeparateSearch()).isPresent();
-    }
-
-    private void onTaskFailed(CheckTask finishedTask, Throwable throwable) {
+    private void onTaskFailed(CheckTask task, Throwable throwable) {
         var detail = "An internal error ended the check. See the notice above for details.";
-        storeFindings(
-                finishedTask,
-                _ ->
-                        new ClaimFinding(
-                                new ClaimStatus(ClaimVerdict.UNKNOWN, "", detail),
-                                0,
-                                Optional.empty()));
+        var finding =
+                new ClaimFinding(
+                        new ClaimStatus(ClaimVerdict.UNKNOWN, "", detail), 0, Optional.empty());
+        task.claimNames().forEach(it -> addFinding(it, finding, taskInputs));
         pendingTasks.clear();
         threads.failureHandler().accept(throwable);
         startNextTask();
     }
 
-    private void storeFindings(
-            CheckTask finishedTask, Function<String, ClaimFinding> findingForClaim) {
-        updateRows(row ->
-                finishedTask.claimNames().contains(row.name())
-                        ? row.withFinding(findingForClaim.apply(row.name()))
-                        : row);
-        if (selectedClaimName.get().filter(finishedTask.claimNames()::contains).isPresent()) {
-            updateExplanation();
-        }
-    }
-
-    private void updateRows(UnaryOperator<ClaimRow> rowUpdate) {
-        rows.set(rows.get().stream().map(rowUpdate).map(this::withStatus).toList());
-    }
-
-    private Optional<ClaimRow> findRow(String claimName) {
-        return rows.get().stream().filter(row -> row.name().equals(claimName)).findFirst();
-    }
-
     private void updateExplanation() {
-        explanation.set(List.of());
-        explanationJob.discardRun();
         selectedRow()
-                .ifPresent(row ->
-                        explanationJob.start(
-                                () -> row.finding().explanationLines(row.name(), row.status()),
-                                explanation::set));
-    }
-
-    /// Returns the model to which the current results belong.
-    public Optional<Loaded> currentModel() {
-        return currentModel;
-    }
-
-    /// The trace that explains the selected claim's status.
-    public ObservableValue<Optional<DisplayedTrace>> currentTraceProperty() {
-        return explanation.map(
-                lines -> lines.stream().flatMap(it -> it.trace().stream()).findFirst());
+                .ifPresentOrElse(
+                        row -> {
+                            var finding = findingOf(row.name());
+                            explanation.explain(
+                                    row,
+                                    finding,
+                                    finding.evidence()
+                                            .filter(it -> isLoaded(it.subject().loadedModel()))
+                                            .isPresent());
+                        },
+                        explanation::clear);
     }
 }

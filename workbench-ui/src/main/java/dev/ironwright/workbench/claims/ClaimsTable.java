@@ -3,16 +3,24 @@ package dev.ironwright.workbench.claims;
 import atlantafx.base.theme.Styles;
 
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.workbench.claims.ProofResult.ClaimOutcome;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.theme.Icons;
 
+import javafx.beans.InvalidationListener;
+import javafx.beans.WeakInvalidationListener;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
@@ -21,35 +29,39 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A table of the model's claims and their verdicts.
+/// A table of the model's claims and lemmas, with their verdicts and their selection for proofs.
 final class ClaimsTable extends TableView<ClaimRow> {
 
+    private static final double ROW_HEIGHT = 27;
+    private static final double HEADER_HEIGHT = 36;
+
+    private final ProofViewModel proof;
     private boolean isUpdatingSelection;
 
     ClaimsTable(ClaimsPageViewModel model) {
+        proof = model.proof();
         getStyleClass().addAll(Styles.DENSE, "claims-table");
         setAccessibleText("Claims");
-        setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
-        var verdictColumn =
-                createColumn("Verdict", 116, 150, row -> row.status().verdict().label());
-        verdictColumn.setCellFactory(_ -> new VerdictCell());
-        getColumns()
-                .setAll(
-                        List.of(
-                                createColumn("Claim", 150, 4000, ClaimRow::name),
-                                createColumn("Kind", 112, 130, row -> row.kind().displayName()),
-                                verdictColumn,
-                                numberColumn(
-                                        "Tuples",
-                                        "Number of argument tuples for which the claim"
-                                                + " was evaluated",
-                                        ClaimRow::evaluationCountText),
-                                numberColumn(
-                                        "Time",
-                                        "Duration of the search",
-                                        ClaimRow::searchTimeText)));
-        model.rowsProperty().subscribe(rows -> showRows(rows, model));
-        model.selectedClaimProperty().subscribe(this::selectRow);
+        setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
+        setFixedCellSize(ROW_HEIGHT);
+        addColumns();
+        model.allRowsProperty().subscribe(rows -> showRows(rows, model));
+        model.inputsProperty().subscribe(_ -> refresh());
+        addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                event -> {
+                    if (event.getCode() == KeyCode.SPACE && equals(event.getTarget())) {
+                        model.selectedRow().ifPresent(row -> select(row, !isSelectedForProof(row)));
+                    }
+                });
+        model.selectedClaimProperty()
+                .subscribe(name -> {
+                    int earlierIndex = getSelectionModel().getSelectedIndex();
+                    selectRow(name);
+                    if (getSelectionModel().getSelectedIndex() != earlierIndex) {
+                        scrollTo(getSelectionModel().getSelectedIndex());
+                    }
+                });
         getSelectionModel()
                 .selectedItemProperty()
                 .subscribe(row -> {
@@ -59,6 +71,72 @@ final class ClaimsTable extends TableView<ClaimRow> {
                                         model.selectedClaimProperty().set(Optional.of(it.name())));
                     }
                 });
+    }
+
+    double heightOfAllRows() {
+        return HEADER_HEIGHT + getItems().size() * ROW_HEIGHT;
+    }
+
+    private void addColumns() {
+        var selectionColumn = createColumn("", 38, 38, _ -> "");
+        selectionColumn.setCellFactory(_ -> new SelectionCell());
+        selectionColumn.setGraphic(createSelectAllBox());
+        var verdictColumn = createColumn("Verdict", 156, 170, ClaimRow::verdictText);
+        verdictColumn.setCellFactory(_ -> new VerdictCell());
+        var proofColumn = createColumn("Latest proof", 172, 200, _ -> "");
+        proofColumn.setCellFactory(_ -> new ProofCell());
+        var tuplesColumn =
+                numberColumn(
+                        "Tuples",
+                        "Number of argument tuples for which the claim was evaluated",
+                        ClaimRow::evaluationCountText);
+        var timeColumn = numberColumn("Time", "Duration of the search", ClaimRow::searchTimeText);
+        var nameColumn = createColumn("Claim", 150, 4000, ClaimRow::name);
+        nameColumn.setPrefWidth(400);
+        getColumns()
+                .setAll(
+                        List.of(
+                                selectionColumn,
+                                nameColumn,
+                                createColumn("Kind", 104, 104, ClaimRow::kindText),
+                                verdictColumn,
+                                proofColumn,
+                                tuplesColumn,
+                                timeColumn));
+        proof.resultProperty()
+                .subscribe(result -> {
+                    proofColumn.setVisible(result.isPresent());
+                    tuplesColumn.setVisible(result.isEmpty());
+                    timeColumn.setVisible(result.isEmpty());
+                    refresh();
+                });
+    }
+
+    private CheckBox createSelectAllBox() {
+        var checkBox = new CheckBox();
+        checkBox.setId("select-all-claims");
+        Buttons.setHelpText(checkBox, "Select all claims for proofs, or none");
+        checkBox.setOnAction(_ -> {
+            boolean isSelected = checkBox.isSelected();
+            getItems().forEach(row -> select(row, isSelected));
+        });
+        Runnable update =
+                () ->
+                        checkBox.setSelected(
+                                getItems().stream()
+                                        .filter(it -> ProofOptions.isProvable(it.kind()))
+                                        .allMatch(this::isSelectedForProof));
+        getItems().subscribe(update);
+        proof.options().selections().subscribe(update);
+        return checkBox;
+    }
+
+    private boolean isSelectedForProof(ClaimRow row) {
+        return proof.options().isSelected(row.name(), row.kind());
+    }
+
+    private void select(ClaimRow row, boolean isSelected) {
+        proof.options().selections().put(row.name(), isSelected);
     }
 
     private void showRows(List<ClaimRow> rows, ClaimsPageViewModel model) {
@@ -109,6 +187,60 @@ final class ClaimsTable extends TableView<ClaimRow> {
         return column;
     }
 
+    private final class SelectionCell extends TableCell<ClaimRow, ClaimRow> {
+
+        private final CheckBox checkBox = new CheckBox();
+        private final InvalidationListener selectionListener =
+                _ -> updateItem(getItem(), isEmpty());
+
+        SelectionCell() {
+            checkBox.setOnAction(_ -> select(getItem(), checkBox.isSelected()));
+            proof.options()
+                    .selections()
+                    .addListener(new WeakInvalidationListener(selectionListener));
+        }
+
+        @Override
+        protected void updateItem(@Nullable ClaimRow row, boolean empty) {
+            super.updateItem(row, empty);
+            if (row == null || empty || !ProofOptions.isProvable(row.kind())) {
+                setGraphic(null);
+                return;
+            }
+            checkBox.setId("prove-" + row.name());
+            checkBox.setAccessibleText("Prove " + row.name());
+            checkBox.setSelected(isSelectedForProof(row));
+            setGraphic(checkBox);
+        }
+    }
+
+    private final class ProofCell extends TableCell<ClaimRow, ClaimRow> {
+
+        @Override
+        protected void updateItem(@Nullable ClaimRow row, boolean empty) {
+            super.updateItem(row, empty);
+            setGraphic(
+                    row == null || empty
+                            ? null
+                            : proof.outcomeOf(row.name()).map(it -> labelOf(row, it)).orElse(null));
+        }
+
+        private Label labelOf(ClaimRow row, ClaimOutcome outcome) {
+            var verdict = row.status().verdict();
+            boolean isContradicted =
+                    outcome.severity() == Severity.GOOD
+                            && (verdict.isFailure() || verdict == ClaimVerdict.VACUOUS);
+            var label = new Label(outcome.summary());
+            label.getStyleClass()
+                    .add(
+                            proof.currentResult().isEmpty() || isContradicted
+                                    ? "quiet"
+                                    : ReportLineView.cellStyleClass(outcome.severity()));
+            Buttons.setHelpText(label, outcome.summary());
+            return label;
+        }
+    }
+
     private static final class TextCell extends TableCell<ClaimRow, ClaimRow> {
 
         private final Function<ClaimRow, String> cellText;
@@ -125,7 +257,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
         }
     }
 
-    private static final class VerdictCell extends TableCell<ClaimRow, ClaimRow> {
+    private final class VerdictCell extends TableCell<ClaimRow, ClaimRow> {
 
         @Override
         protected void updateItem(@Nullable ClaimRow row, boolean empty) {
@@ -137,8 +269,19 @@ final class ClaimsTable extends TableView<ClaimRow> {
                 return;
             }
             setTooltip(Buttons.createTooltip(row.status().summary()));
-            setText(row.isBeingChecked() ? "checking" : row.status().verdict().label());
+            setText(row.isBeingChecked() ? "checking" : row.verdictText());
             setGraphic(row.isBeingChecked() ? spinner() : verdictIcon(row.status().verdict()));
+            boolean hasFailedProof =
+                    proof.currentResult()
+                            .filter(it -> it.failedClaims().contains(row.name()))
+                            .isPresent();
+            var verdict = row.status().verdict();
+            if (hasFailedProof
+                    && !row.isBeingChecked()
+                    && (verdict == ClaimVerdict.HOLDS || verdict == ClaimVerdict.NOT_CHECKED)) {
+                setText(verdict == ClaimVerdict.HOLDS ? "holds in the bounds" : "not proved");
+                setGraphic(verdictIcon(ClaimVerdict.UNKNOWN));
+            }
         }
 
         private static Node spinner() {

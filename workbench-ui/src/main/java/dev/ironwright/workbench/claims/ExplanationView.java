@@ -1,53 +1,114 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.workbench.claims.ProofResult.ClaimOutcome;
+import dev.ironwright.workbench.claims.ReportLine.Style;
+import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
 
-/// Displays the explanation of the selected claim's verdict.
+/// Explains the selected claim: its part in the latest proof, its verdict and its definition.
 final class ExplanationView extends ScrollPane {
 
-    private final VBox linesBox = new VBox();
-    private final Consumer<DisplayedTrace> openTrace;
+    private final ClaimsPageViewModel model;
+    private final ClaimCommands commands;
+    private final VBox content = new VBox(6);
 
-    ExplanationView(ClaimsPageViewModel model, Consumer<DisplayedTrace> openTrace) {
-        this.openTrace = openTrace;
-        var nameLabel = new Label();
-        nameLabel.getStyleClass().add("why-name");
-        nameLabel.setWrapText(true);
-        nameLabel.setMinHeight(USE_PREF_SIZE);
-        var docLabel = new Label();
-        docLabel.getStyleClass().add("quiet");
-        docLabel.setWrapText(true);
-        docLabel.setMinHeight(USE_PREF_SIZE);
-        linesBox.getStyleClass().add("why-lines");
-        var content = new VBox(6, nameLabel, docLabel, linesBox);
+    ExplanationView(ClaimsPageViewModel model, ClaimCommands commands) {
+        this.model = model;
+        this.commands = commands;
+        content.setId("claim-details");
         content.getStyleClass().add("why");
         setContent(content);
         setFitToWidth(true);
         setFocusTraversable(true);
         getStyleClass().add("why-scroll");
-        model.selectedClaimProperty()
-                .subscribe(_ -> showHeading(model.selectedRow(), nameLabel, docLabel));
-        model.explanationProperty().subscribe(this::showLines);
+        model.selectedClaimProperty().subscribe(_ -> setVvalue(0));
+        model.explanationProperty().subscribe(_ -> update());
+        model.inputsProperty().subscribe((_, _) -> update());
+        model.proof().resultProperty().subscribe((_, _) -> update());
     }
 
-    private static void showHeading(Optional<ClaimRow> row, Label nameLabel, Label docLabel) {
-        nameLabel.setText(row.map(it -> it.name() + " · " + it.kind().displayName()).orElse(""));
-        docLabel.setText(row.map(ClaimRow::docComment).orElse(""));
-        Panes.setShown(docLabel, !docLabel.getText().isEmpty());
+    private void update() {
+        Panes.keepFocusWithin(this);
+        content.getChildren().clear();
+        model.selectedRow()
+                .ifPresent(row -> {
+                    content.getChildren().add(createHeading(row));
+                    content.getChildren().addAll(commands.viewsOf(linesOf(row)));
+                });
     }
 
-    private void showLines(List<ReportLine> explanation) {
-        linesBox.getChildren()
-                .setAll(explanation.stream().map(it -> new ReportLineView(it, openTrace)).toList());
-        setVvalue(0);
+    private HBox createHeading(ClaimRow row) {
+        var nameLabel = new Label(row.name() + " · " + row.kindText());
+        nameLabel.getStyleClass().add("why-name");
+        nameLabel.setWrapText(true);
+        nameLabel.setMinHeight(USE_PREF_SIZE);
+        var sourceLink =
+                Buttons.linkButton(
+                        "Show in the source",
+                        () ->
+                                model.sourceOf(row.name())
+                                        .map(it ->
+                                                new ProofResult.Location(
+                                                        it.file().name(), it.firstLine()))
+                                        .ifPresent(commands.showSource()));
+        Panes.setShown(sourceLink, model.sourceOf(row.name()).isPresent());
+        return new HBox(8, nameLabel, Panes.spacer(), sourceLink);
+    }
+
+    private List<ReportLine> linesOf(ClaimRow row) {
+        var lines = new ArrayList<ReportLine>();
+        if (!row.docComment().isEmpty()) {
+            lines.add(ReportLine.of(Style.QUIET, row.docComment()));
+        }
+        var proof = model.proof();
+        var proofLines =
+                proof.render(
+                        proof.outcomeOf(row.name()).map(ClaimOutcome::lines).orElse(List.of()));
+        boolean hasVerdict =
+                row.status().verdict() != ClaimVerdict.NOT_CHECKED
+                        || row.outdatedStatus().isPresent();
+        var verdictLines = model.explanationProperty().get();
+        if (!proofLines.isEmpty()) {
+            verdictLines =
+                    hasVerdict
+                            ? Values.prepend(ReportLine.of(Style.HEADING, "Verdict"), verdictLines)
+                            : List.of();
+            if (proof.currentResult().isEmpty()) {
+                proofLines =
+                        Values.prepend(
+                                ReportLine.of(Style.HEADING, "Outdated proof attempt"), proofLines);
+            }
+        }
+        boolean isVerdictFirst = row.status().verdict().isFailure();
+        lines.addAll(
+                isVerdictFirst
+                        ? Values.concat(verdictLines, proofLines)
+                        : Values.concat(proofLines, verdictLines));
+        model.sourceOf(row.name())
+                .ifPresent(span -> {
+                    var code =
+                            span
+                                    .file()
+                                    .lines()
+                                    .subList(span.firstLine() - 1, span.lastLine())
+                                    .stream()
+                                    .dropWhile(it -> it.strip().startsWith("///"))
+                                    .toList();
+                    lines.add(
+                            ReportLine.of(
+                                    Style.HEADING, "Definition in " + span.file().simpleName()));
+                    lines.add(ReportLine.of(Style.CODE, String.join("\n", code).stripIndent()));
+                });
+        return lines;
     }
 }

@@ -1,240 +1,212 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.report.document.ReportDocument;
-import java.util.Optional;
-import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
-import dev.ironwright.invariants.internal.prove.ProofDocument;
-import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.protocols.Values;
-import dev.ironwright.protocols.loader.Loaded;
-import dev.ironwright.workbench.claims.InductionViewModel.Conjunct;
-import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.workbench.claims.ProofResult.ClaimOutcome;
+import dev.ironwright.workbench.claims.ProofResult.Line;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.beans.property.SimpleBooleanProperty;
-import javafx.collections.FXCollections;
-import javafx.collections.ObservableSet;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
-/// Proves the selected claims for all values of the bounds, in the background.
+/// Runs one [ProofTask] at a time in the background, and keeps the latest result. An edit neither
+/// stops the task nor removes the result; it only makes them outdated.
 public final class ProofViewModel {
 
     private final Threads threads;
-    private final BiConsumer<ProofRequest, ProofReport> resultListener;
+    private final ObservableValue<ResultInputs> inputs;
+    private final BiConsumer<ProofTask, ProofTask.Output> resultListener;
     private final BackgroundJob<String> job;
-    private final ReadOnlyObjectWrapper<List<Conjunct>> claimChoices =
-            new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<List<MaximumChoice>> maximumChoices =
-            new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State.Idle());
-    private final ReadOnlyBooleanWrapper isOutdated = new ReadOnlyBooleanWrapper();
+    private final ProofOptions options = new ProofOptions();
+    private final ObjectProperty<Optional<ProofTask>> runningTask =
+            new SimpleObjectProperty<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<ProofResult>> result =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyStringWrapper progress = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper error = new ReadOnlyStringWrapper("");
     private final BooleanBinding isBusy =
-            Bindings.createBooleanBinding(() -> state.get() instanceof State.Running, state);
+            Bindings.createBooleanBinding(() -> runningTask.get().isPresent(), runningTask);
+    private List<ReportLine> linesWithTraces = List.of();
 
-    private final ObservableSet<String> selectedLemmaNames = FXCollections.observableSet();
+    /// The latest result for all bounds, which a later bounded check does not replace in exports.
+    private Optional<ProofResult> latestProof = Optional.empty();
 
-    private final BooleanProperty assumesLemmas = new SimpleBooleanProperty();
-    private List<String> livenessNames = List.of();
+    /// The stored form of the results and options.
+    public record Snapshot(
+            Optional<ProofResult> result,
+            Optional<ProofResult> latestProof,
+            ProofOptions.Snapshot options) {}
 
-    /// A `@Range` maximum that the user can let the proof assume.
-    public record MaximumChoice(String boundName, long maximum, BooleanProperty isAssumed) {}
-
-    /// The status of the proof.
-    public sealed interface State {
-        /// No proof has been started.
-        record Idle() implements State {}
-
-        /// The proof is running.
-        record Running(String progressText) implements State {}
-
-        /// The prover has a verdict.
-        record Finished(ConfiguredModel subject, ProofDocument document) implements State {}
-
-        /// The prover could not run, or inferred lemmas could not be inserted.
-        record Failed(String reason) implements State {}
-    }
-
-    /// @param resultListener receives each finished attempt
-    public ProofViewModel(Threads threads, BiConsumer<ProofRequest, ProofReport> resultListener) {
-        this.resultListener = resultListener;
+    /// @param inputs the current version and settings
+    ProofViewModel(
+            Threads threads,
+            ObservableValue<ResultInputs> inputs,
+            BiConsumer<ProofTask, ProofTask.Output> resultListener) {
         this.threads = threads;
+        this.inputs = inputs;
+        this.resultListener = resultListener;
         job = new BackgroundJob<>(threads);
     }
 
-    /// The claims that can be selected. At first, the safety claims are.
-    public ReadOnlyObjectProperty<List<Conjunct>> claimChoicesProperty() {
-        return claimChoices.getReadOnlyProperty();
+    public ProofOptions options() {
+        return options;
     }
 
-    public ReadOnlyObjectProperty<List<MaximumChoice>> maximumChoicesProperty() {
-        return maximumChoices.getReadOnlyProperty();
+    /// The latest result, which may be outdated.
+    public ReadOnlyObjectProperty<Optional<ProofResult>> resultProperty() {
+        return result.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<State> stateProperty() {
-        return state.getReadOnlyProperty();
+    ReadOnlyStringProperty progressProperty() {
+        return progress.getReadOnlyProperty();
     }
 
-    /// True if the source or the options have changed since the proof was started.
-    public ReadOnlyBooleanProperty outdatedProperty() {
-        return isOutdated.getReadOnlyProperty();
-    }
-
-    /// Whether only the selected claims are attempted, with the other invariants assumed.
-    public BooleanProperty assumesLemmasProperty() {
-        return assumesLemmas;
+    /// Why the latest command could not run, or an empty string.
+    public ReadOnlyStringProperty errorProperty() {
+        return error.getReadOnlyProperty();
     }
 
     public BooleanBinding isBusy() {
         return isBusy;
     }
 
-    void showClaims(Loaded model) {
-        clear();
-        livenessNames = ProofAttempt.livenessClaimNames(model.model());
-        var names = Values.concat(ProofAttempt.safetyClaimNames(model.model()), livenessNames);
-        claimChoices.set(
-                Values.map(
-                        names,
-                        it ->
-                                new Conjunct(
-                                        it,
-                                        new SimpleBooleanProperty(!livenessNames.contains(it)))));
-        maximumChoices.set(
-                ProofAttempt.boundsWithMaximum(model.model()).stream()
-                        .map(it ->
-                                new MaximumChoice(it.name(), it.max(), new SimpleBooleanProperty()))
-                        .toList());
+    Optional<ProofTask> runningTask() {
+        return runningTask.get();
     }
 
-    void clear() {
-        job.discardRun();
-        claimChoices.set(List.of());
-        maximumChoices.set(List.of());
-        isOutdated.set(false);
-        state.set(new State.Idle());
-    }
-
-    void markOutdated() {
-        isOutdated.set(
-                state.get() instanceof State.Running || state.get() instanceof State.Finished);
-    }
-
-    /// Returns the request for the selected claims and maximums.
-    public ProofRequest selectedRequest(boolean infersLemmas) {
-        var selectedNames = InductionViewModel.selectedNames(claimChoices.get());
-        boolean areAllSelected =
-                selectedNames.equals(
-                        Values.filter(
-                                Values.map(claimChoices.get(), Conjunct::name),
-                                it -> !livenessNames.contains(it)));
-        boolean isConditional = assumesLemmas.get() && !infersLemmas;
-        return ProofRequest.DEFAULT
-                .withAssumedLemmas(isConditional)
-                .withProperties(
-                        areAllSelected && !infersLemmas && !isConditional
-                                ? List.of()
-                                : selectedNames)
-                .withKeptMaximums(
-                        maximumChoices.get().stream()
-                                .filter(choice -> choice.isAssumed().get())
-                                .map(MaximumChoice::boundName)
-                                .toList());
-    }
-
-    /// Starts a proof. The subject's bounds are used only to display traces.
-    public void prove(ConfiguredModel subject, ProofRequest request, boolean infersLemmas) {
-        if (isBusy.get()) {
-            return;
-        }
-        isOutdated.set(false);
-        if (InductionViewModel.selectedNames(claimChoices.get()).isEmpty()) {
-            state.set(new State.Failed("Select at least one claim."));
-            return;
-        }
-        var loadedModel = subject.loadedModel();
-        if (infersLemmas && ProofAttempt.requestsLiveness(loadedModel.model(), request)) {
-            state.set(
-                    new State.Failed(
-                            "Lemmas are inferred only for safety claims. Use Prove for liveness."));
-            return;
-        }
-        var attempt = new ProofAttempt(loadedModel, request);
-        state.set(new State.Running("preparing"));
-        job.start(
-                (control, progressListener) ->
-                        attempt.runAndReport(infersLemmas, control, progressListener),
-                progressText -> state.set(new State.Running(progressText)),
-                document -> {
-                    resultListener.accept(request, document.proofReport());
-                    showResult(subject, document);
-                },
-                throwable ->
-                        state.set(
-                                new State.Failed(
-                                        InductionViewModel.reportFailure(throwable, threads))));
-    }
-
-    /// Selects the inferred lemmas only if they are proved.
-    private void showResult(ConfiguredModel subject, ProofDocument document) {
-        selectedLemmaNames.clear();
-        if (document.proofReport().isProved()) {
-            document.inferredLemmas().forEach(lemma -> selectedLemmaNames.add(lemma.name()));
-        }
-        offerOpenLemmas(document);
-        state.set(new State.Finished(subject, document));
-    }
-
-    /// Adds the `@ProofOnly` claims with open obligations to the choices, to be attempted alone.
-    private void offerOpenLemmas(ProofDocument document) {
-        var offeredNames = Values.map(claimChoices.get(), Conjunct::name);
-        var lemmas =
-                document.proofReport().findings().failures().stream()
-                        .flatMap(it -> it.obligation().claimName().stream())
-                        .distinct()
-                        .filter(name -> !offeredNames.contains(name))
-                        .map(name -> new Conjunct(name, new SimpleBooleanProperty(true)))
-                        .toList();
-        claimChoices.set(Values.concat(claimChoices.get(), lemmas));
-    }
-
-    /// The names of the inferred lemmas to insert.
-    public ObservableSet<String> selectedLemmaNames() {
-        return selectedLemmaNames;
-    }
-
-    public List<InferredLemma> selectedLemmas() {
-        return state.get() instanceof State.Finished(var _, var document)
-                ? document.inferredLemmas().stream()
-                        .filter(lemma -> selectedLemmaNames.contains(lemma.name()))
-                        .toList()
-                : List.of();
-    }
-
-    public void showError(String reason) {
-        state.set(new State.Failed(reason));
-    }
-
-    public void cancel() {
-        job.stopControl().stop();
+    /// Returns the latest result, unless it is outdated.
+    public Optional<ProofResult> currentResult() {
+        return result.get().filter(it -> isCurrent(it.inputs()));
     }
 
     /// Returns the report of the latest proof attempt, unless it is outdated.
     public Optional<ReportDocument> currentReport() {
-        return state.get() instanceof State.Finished(var _, var document) && !isOutdated.get()
-                ? Optional.of(document.fullReport())
-                : Optional.empty();
+        return currentProof().map(ProofResult::toDocument);
+    }
+
+    Optional<ProofResult> currentProof() {
+        return latestProof.filter(it -> isCurrent(it.inputs()));
+    }
+
+    boolean isCurrent(ResultInputs resultInputs) {
+        return resultInputs.areUnchangedIn(inputs.getValue());
+    }
+
+    Optional<ClaimOutcome> outcomeOf(String claimName) {
+        return result.get().map(it -> it.claims().get(claimName));
+    }
+
+    /// Adds the traces to lines of the latest result. A restored result has none.
+    List<ReportLine> render(List<Line> lines) {
+        var rendered =
+                Values.map(
+                        lines,
+                        it ->
+                                linesWithTraces.isEmpty()
+                                        ? ReportLine.of(it.style(), it.text())
+                                        : linesWithTraces.get(it.index()));
+        return currentResult().isPresent()
+                ? rendered
+                : Values.map(rendered, ReportLine::asOutdated);
+    }
+
+    /// Returns the counterexamples of the current result.
+    public List<DisplayedTrace> currentTraces() {
+        return currentResult().stream()
+                .flatMap(it ->
+                        Stream.concat(
+                                it.claims().values().stream().map(ClaimOutcome::lines),
+                                Stream.of(it.lines())))
+                .flatMap(lines -> render(lines).stream())
+                .flatMap(it -> it.trace().stream())
+                .toList();
+    }
+
+    void start(ProofTask task) {
+        if (isBusy.get()) {
+            return;
+        }
+        error.set("");
+        progress.set("preparing");
+        runningTask.set(Optional.of(task));
+        job.start(
+                task::run,
+                text -> progress.set(ControlWording.of(text)),
+                output -> finish(task, output),
+                this::fail);
+    }
+
+    private void finish(ProofTask task, ProofTask.Output output) {
+        linesWithTraces = output.lines();
+        if (!task.method().isBounded()) {
+            latestProof = Optional.of(output.result());
+        }
+        result.set(Optional.of(output.result()));
+        resultListener.accept(task, output);
+        runningTask.set(Optional.empty());
+    }
+
+    private void fail(Throwable failure) {
+        showFailure(failure);
+        runningTask.set(Optional.empty());
+    }
+
+    /// Shows the message of a failure, and reports it as an internal error if it is one.
+    public void showFailure(Throwable failure) {
+        if (!(failure instanceof InductionException
+                || failure instanceof MistakeException
+                || failure instanceof IllegalArgumentException)) {
+            threads.failureHandler().accept(failure);
+        }
+        showError(Optional.ofNullable(failure.getMessage()).orElseGet(failure::toString));
+    }
+
+    public void showError(String reason) {
+        error.set(ControlWording.of(reason));
+    }
+
+    /// Stops the task, which still delivers its partial result.
+    public void cancel() {
+        job.stopControl().stop();
+    }
+
+    void clear() {
+        job.discardRun();
+        runningTask.set(Optional.empty());
+        result.set(Optional.empty());
+        latestProof = Optional.empty();
+        linesWithTraces = List.of();
+        error.set("");
+        options.restore(ProofOptions.Snapshot.DEFAULT);
+    }
+
+    Snapshot snapshot() {
+        return new Snapshot(result.get(), latestProof, options.snapshot());
+    }
+
+    /// Restores the parts that this session has not replaced yet.
+    void restore(Snapshot snapshot) {
+        latestProof = latestProof.or(snapshot::latestProof);
+
+        if (options.snapshot().equals(ProofOptions.Snapshot.DEFAULT)) {
+            options.restore(snapshot.options);
+        }
+        result.set(result.get().or(snapshot::result));
     }
 }

@@ -88,11 +88,20 @@ public record ReportLine(
                                 new DocumentBlock.Code(Severity.NEUTRAL, 1, commandLine))));
     }
 
+    /// Returns this line without the marks of success, which an outdated result must not have.
+    ReportLine asOutdated() {
+        return new ReportLine(
+                style == Style.GOOD ? Style.TEXT : style,
+                text,
+                trace,
+                figure.filter(it -> !(it instanceof DocumentBlock.Table)));
+    }
+
     private static String plainText(DocumentBlock block) {
         return String.join("\n", DocumentTextRenderer.UNCOLOURED.renderLines(block));
     }
 
-    private static Style styleFor(Severity severity) {
+    static Style styleFor(Severity severity) {
         return switch (severity) {
             case GOOD -> Style.GOOD;
             case BAD -> Style.BAD;

@@ -20,11 +20,16 @@ import javafx.scene.layout.Priority;
 import org.kordamp.ikonli.feather.Feather;
 
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Renders one report line, with a button that opens its trace if it has one.
 public final class ReportLineView extends HBox {
 
     private static final int MAX_UNWRAPPED_CELL_LENGTH = 24;
+    private static final int CONTINUATION_INDENT = 8;
+
+    /// The width of a character in the code font, relative to its size.
+    private static final double CODE_CHARACTER_WIDTH = 0.6;
 
     /// @param openTrace shows its trace
     public ReportLineView(ReportLine line, Consumer<DisplayedTrace> openTrace) {
@@ -63,7 +68,7 @@ public final class ReportLineView extends HBox {
                                     wrapIcon(Icons.of(Feather.ALERT_TRIANGLE, "icon-caution")),
                                     createLabel(line, "why-text"));
             case QUIET -> getChildren().add(createLabel(line, "quiet"));
-            case CODE -> getChildren().add(createLabel(line, "why-code"));
+            case CODE -> getChildren().add(createCodeLabel(line));
         }
         line.trace()
                 .ifPresent(trace -> {
@@ -73,6 +78,45 @@ public final class ReportLineView extends HBox {
                     setAlignment(Pos.CENTER_LEFT);
                     getChildren().addAll(Panes.spacer(), button);
                 });
+    }
+
+    /// Breaks the long lines of a listing itself, because a label would drop their indentation.
+    private static Label createCodeLabel(ReportLine line) {
+        var label = createLabel(line, "why-code");
+        if (line.text().contains("\n")) {
+            label.widthProperty()
+                    .subscribe(width -> {
+                        double textWidth =
+                                width.doubleValue()
+                                        - label.getInsets().getLeft()
+                                        - label.getInsets().getRight();
+                        int columnCount =
+                                (int)
+                                                (textWidth
+                                                        / (label.getFont().getSize()
+                                                                * CODE_CHARACTER_WIDTH))
+                                        - 1;
+                        label.setText(
+                                line.text()
+                                        .lines()
+                                        .map(it -> wrapIndented(it, columnCount))
+                                        .collect(Collectors.joining("\n")));
+                    });
+        }
+        return label;
+    }
+
+    private static String wrapIndented(String line, int columnCount) {
+        var indent = " ".repeat(line.length() - line.stripLeading().length() + CONTINUATION_INDENT);
+        var wrapped = new StringBuilder();
+        var rest = line;
+        while (rest.length() > columnCount
+                && rest.lastIndexOf(' ', columnCount) > indent.length()) {
+            int end = rest.lastIndexOf(' ', columnCount);
+            wrapped.append(rest, 0, end).append('\n');
+            rest = indent + rest.substring(end).stripLeading();
+        }
+        return wrapped + rest;
     }
 
     private static Node createTableGrid(DocumentBlock.Table table) {

@@ -50,8 +50,6 @@ final class StopCommand {
                                 workbench.searchRun().isRunning(),
                                 workbench.searchRun()::stopSearch),
                         new Work(claims.isBusy(), claims::cancel),
-                        new Work(claims.induction().isBusy(), claims.induction()::cancel),
-                        new Work(claims.inference().isBusy(), claims.inference()::cancel),
                         new Work(claims.proof().isBusy(), claims.proof()::cancel),
                         new Work(
                                 playback.schedulerRunningProperty().or(playback.playingProperty()),

@@ -89,13 +89,13 @@ public class WindowState {
         fileOutputs = new ExportWriter(threads, questions);
         explore = new ExploreViewModel(services, threads, fileOutputs);
         new DiagramBinder(explore.diagrams()).bindToSearch(searchRun);
-        claims = new ClaimsPageViewModel(services, threads);
         cluster = new ClusterViewModel(services.clusterStarter(), threads);
         modelTitle =
                 Bindings.createStringBinding(
                         () -> ConfiguredModel.shortName(source.modelNameOrPathProperty().get()),
                         source.modelNameOrPathProperty());
         form = new SearchFormViewModel(source.modelNameOrPathProperty(), settings);
+        claims = new ClaimsPageViewModel(services, threads, store, form);
         readiness = new RunReadiness(source, form, searchRun, explore);
         runDisabledReason = readiness.bindRunDisabledReason();
         counterexamples = new CounterexamplesViewModel(source, store, threads);
@@ -133,7 +133,7 @@ public class WindowState {
         form.commandLine()
                 .subscribe(command -> {
                     searchRun.onCommandLineChanged(source.modelNameOrPathProperty().get(), command);
-                    claims.markOutdated();
+                    claims.refresh();
                     analyses.markOutdated();
                 });
     }
@@ -357,7 +357,6 @@ public class WindowState {
     private void onDirtyChanged(boolean isDirty) {
         if (isDirty) {
             markResultsOutdated();
-            claims.markOutdated();
         }
     }
 

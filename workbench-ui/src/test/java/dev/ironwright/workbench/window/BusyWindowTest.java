@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.intervention.FaultEvent;
-import dev.ironwright.workbench.claims.ProofViewModel;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.theme.Theme;
 
@@ -102,19 +101,17 @@ class BusyWindowTest {
             });
             settle(window);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            window.clickTab("Proof");
+            ProofWindowTest.awaitLemmas(window);
             var proof = window.model().claims().proof();
             window.whileBusy(() -> {
                 window.click("#prove-claims");
                 window.await(proof.isBusy(), busy -> busy);
                 window.press(KeyCode.ESCAPE);
             });
-            var result =
-                    (ProofViewModel.State.Finished)
-                            window.await(
-                                    proof.stateProperty(),
-                                    ProofViewModel.State.Finished.class::isInstance);
-            assertFalse(result.document().proofReport().isProved());
+            assertFalse(
+                    window.await(proof.resultProperty(), Optional::isPresent)
+                            .orElseThrow()
+                            .isProved());
         }
     }
 

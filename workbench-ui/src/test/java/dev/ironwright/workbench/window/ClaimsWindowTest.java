@@ -4,16 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.workbench.claims.ClaimRow;
-import dev.ironwright.workbench.claims.InductionViewModel;
-import dev.ironwright.workbench.claims.InferenceViewModel;
 import dev.ironwright.workbench.claims.ReportLine;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
-import javafx.scene.control.TabPane;
 import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Tag;
@@ -24,7 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 
 /// Tests the Claims page with mouse and keyboard input, and saves screenshots.
 class ClaimsWindowTest {
@@ -183,15 +181,14 @@ class ClaimsWindowTest {
             set(window, "hosts", "2");
             set(window, "lastEpoch", "2");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            Fx.run(() -> ((TabPane) window.node(".claim-tabs")).getSelectionModel().select(1));
-            window.click("#conjunct-HolderIsLast");
+            ProofWindowTest.awaitLemmas(window);
+            window.click("#prove-HolderIsLast");
             window.click("#decide-induction");
-            var induction = window.model().claims().induction();
-            window.await(
-                    induction.stateProperty(), InductionViewModel.State.Finished.class::isInstance);
+            var result = ProofWindowTest.awaitResult(window);
             assertTrue(
-                    Fx.call(() -> nonInductiveInvariants(induction.stateProperty().get()))
-                            .contains("MutualExclusion"));
+                    Objects.requireNonNull(result.claims().get("MutualExclusion"))
+                            .summary()
+                            .startsWith("broken by "));
             window.screenshot("37-induction");
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("38-induction-dark", 2560, 1440);
@@ -219,12 +216,9 @@ class ClaimsWindowTest {
             open(window, file.toString());
             set(window, "clients", "2");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            Fx.run(() -> ((TabPane) window.node(".claim-tabs")).getSelectionModel().select(2));
             window.click("#infer-lemmas");
-            var inference = window.model().claims().inference();
-            window.await(
-                    inference.stateProperty(), InferenceViewModel.State.Finished.class::isInstance);
-            var lemmas = Fx.call(inference::lemmas);
+            var lemmas = ProofWindowTest.awaitResult(window).suggestions();
+            window.click(".lemma-details");
             assertTrue(lemmas.size() > 1);
             assertTrue(window.text(".lemma .why-code").contains(lemmas.getFirst().name()));
             window.screenshot("41-lemmas");
@@ -235,19 +229,16 @@ class ClaimsWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             window.click("#insert-lemmas");
             window.await(
-                    window.model().claims().induction().conjunctsProperty(),
-                    all -> all.size() == lemmas.size() + 1);
+                    window.model().claims().rowsProperty(),
+                    all ->
+                            all.stream().filter(it -> it.kind() == ClaimKind.INVARIANT).count()
+                                    == lemmas.size() + 1);
             assertTrue(Files.readString(file).contains("record " + lemmas.getLast().name() + "("));
         }
     }
 
-    private static Set<String> nonInductiveInvariants(InductionViewModel.State state) {
-        return state instanceof InductionViewModel.State.Finished(var _, var report)
-                ? report.brokenClaimNames()
-                : Set.of();
-    }
-
     private static void selectClaim(OpenWindow window, String claim) {
+        ProofWindowTest.awaitLemmas(window);
         window.clickLine(".claims-table", claim);
         window.await(
                 window.model().claims().selectedClaimProperty(),

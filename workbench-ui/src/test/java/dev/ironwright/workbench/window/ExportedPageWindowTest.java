@@ -66,7 +66,6 @@ class ExportedPageWindowTest {
             assertTrue(checked.contains("This is not a proof."));
             assertFalse(checked.contains("count != 2") || checked.contains(">proved<"));
 
-            window.clickTab("Proof");
             window.click("#prove-claims");
             awaitVerdict(window, ClaimVerdict.PROVED);
             var proved = export(window, "proved.html");

@@ -55,23 +55,21 @@ class FailoverWindowTest {
 
             window.open(correctedModel());
             window.click("#page-claims");
-            window.clickTab("Proof");
             window.click("#infer-and-prove");
             awaitVerdict(window, ClaimVerdict.PROVED);
-            var notices = window.model().notices();
-            Fx.run(() -> {
-                window.model().claimActions().insertProofLemmas(notices);
-                assertTrue(notices.notices().getFirst().text().startsWith("Inserted the lemmas"));
-            });
+            window.click("#insert-lemmas");
+            window.until("the insertion", () -> window.shows(".inserted-lemma"));
             window.await(window.model().claims().evidenceProperty(), ClaimEvidence.NONE::equals);
             window.clickEnabled("#prove-claims");
             awaitVerdict(window, ClaimVerdict.PROVED);
+            Fx.run(() -> window.model().claims().proof().options().timeLimitProperty().set("10m"));
             window.screenshot("failover-proof");
         }
     }
 
     private static void awaitVerdict(OpenWindow window, ClaimVerdict verdict) {
-        ProofWindowTest.awaitProver(window);
+        var proof = window.model().claims().proof();
+        ProofWindowTest.awaitResult(window, _ -> proof.currentResult().isPresent());
         window.await(
                 window.model().claims().rowsProperty(),
                 rows -> rows.size() == 1 && rows.getFirst().status().verdict() == verdict);

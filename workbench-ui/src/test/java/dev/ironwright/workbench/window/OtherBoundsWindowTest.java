@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.workbench.claims.InferenceViewModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
@@ -82,9 +81,10 @@ class OtherBoundsWindowTest {
     }
 
     @Test
-    void violationAtOtherBoundsFailsTheClaimWithATraceAndDeselectsTheLemmas() throws IOException {
+    void violationAtOtherBoundsFailsTheClaimWithATraceAndDisablesInsertAll() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             var file = checkWithThreeRounds(window);
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT2);
             window.until(
                     "the coverage",
                     () ->
@@ -92,11 +92,8 @@ class OtherBoundsWindowTest {
                                     .anyMatch(cell -> Nodes.containsText(cell, "is in round 4 (")));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             assertEquals("holds 1 · at rounds=3 (default 4)", window.text(".banner-detail"));
-            window.clickTab("Lemmas");
             window.click("#infer-lemmas");
-            var inference = window.model().claims().inference();
-            window.await(
-                    inference.stateProperty(), InferenceViewModel.State.Finished.class::isInstance);
+            var lemmas = ProofWindowTest.awaitResult(window).suggestions();
             window.screenshot("lemmas-with-known-violation");
             assertTrue(Fx.call(() -> window.shows(".banner-bad")));
             assertTrue(window.text(".banner-detail").startsWith("violated 1 · at rounds=4"));
@@ -109,10 +106,8 @@ class OtherBoundsWindowTest {
             assertEquals("rounds=4", trace.configuredModel().describeBounds());
 
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            var lemmas = Fx.call(inference::lemmas);
-            window.click(".lemma .check-box");
-            window.click("#insert-lemmas");
-            window.await(inference.invariantChoicesProperty(), choices -> choices.size() == 2);
+            window.click(".insert-lemma");
+            window.await(window.model().claims().rowsProperty(), rows -> rows.size() == 2);
             assertTrue(Files.readString(file).contains("record " + lemmas.getFirst().name() + "("));
         }
     }

@@ -4,13 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
-import dev.ironwright.workbench.claims.ProofViewModel;
-import dev.ironwright.workbench.claims.ProofViewModel.State;
+import dev.ironwright.protocols.Network;
+import dev.ironwright.workbench.claims.ProofResult;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.application.Platform;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
 
@@ -24,8 +26,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
-/// Tests the Proof tab of the Claims page.
+/// Tests proofs on the Claims page.
 @Tag("integration")
 class ProofWindowTest {
 
@@ -69,7 +73,7 @@ class ProofWindowTest {
     @Test
     void proofUsesTheSelectedMaximumAndCanBeCancelled() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            openProofTab(window, TURNSTILE);
+            openClaims(window, TURNSTILE);
             window.click("#keep-maximum-limit");
             var cancelButton = Fx.call(() -> (Button) window.node("#cancel-proof"));
             var cancelOnStart =
@@ -92,8 +96,18 @@ class ProofWindowTest {
 
             assertFalse(Fx.call(() -> window.shows("#proof-outdated")));
             window.setBound("limit", "3");
-            assertTrue(Fx.call(() -> window.shows("#proof-outdated")));
+            assertFalse(Fx.call(() -> window.shows("#proof-outdated")), "it covers all bounds");
             assertEquals(List.of(ClaimVerdict.PROVED, ClaimVerdict.PROVED), verdicts(window));
+            Fx.run(() ->
+                    window.model()
+                            .form()
+                            .options()
+                            .networkProperty()
+                            .set(Optional.of(Network.UNORDERED)));
+            assertTrue(Fx.call(() -> window.shows("#proof-outdated")));
+            assertFalse(verdicts(window).contains(ClaimVerdict.PROVED));
+            assertEquals(
+                    ClaimEvidence.NONE, Fx.call(window.model().claims().evidenceProperty()::get));
         }
     }
 
@@ -105,7 +119,7 @@ class ProofWindowTest {
                         "record Alarm() implements Message {} record NeverNegative(Packet<Alarm>"
                                 + " alarm, ");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            openProofTab(window, source);
+            openClaims(window, source);
             window.click("#prove-WithinCapacity");
             window.click("#prove-claims");
 
@@ -129,7 +143,7 @@ class ProofWindowTest {
                 """;
         var fair = TURNSTILE.replace("new Gate(0)));", "new Gate(0))).roundRobin().mayStop();");
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
-            openProofTab(
+            openClaims(
                     window, fair.replace("record WithinCapacity", claim + "record WithinCapacity"));
             window.click("#prove-WithinCapacity");
             window.click("#prove-Fills");
@@ -147,7 +161,7 @@ class ProofWindowTest {
     @Test
     void violationAtLargerBoundsOpensAsATraceAtThoseBounds() throws IOException {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
-            openProofTab(window, TURNSTILE);
+            openClaims(window, TURNSTILE);
             window.click("#prove-claims");
             assertTrue(awaitVerdict(window).startsWith("Violated: WithinCapacity"));
             window.screenshot("proof-violated-dark");
@@ -170,7 +184,7 @@ class ProofWindowTest {
     @Test
     void refutedClaimStaysViolatedInSearchesAndExportsUntilAnEdit() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
-            openProofTab(window, TURNSTILE.replace("new Gate(0)));", "new Gate(0))).mayStop();"));
+            openClaims(window, TURNSTILE.replace("new Gate(0)));", "new Gate(0))).mayStop();"));
             window.click("#prove-claims");
             assertTrue(awaitVerdict(window).startsWith("Violated"));
             window.press(KeyCode.F5);
@@ -207,7 +221,7 @@ class ProofWindowTest {
     @Test
     void unsupportedJavaLinksToItsLine() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            openProofTab(
+            openClaims(
                     window,
                     TURNSTILE.replace(
                             "gate.state().visitors >= 0", "Math.sqrt(gate.state().visitors) >= 0"));
@@ -229,7 +243,7 @@ class ProofWindowTest {
     }
 
     @Test
-    void oneButtonInfersAndProvesLemmasOfWhichTheSelectedAreInserted() throws IOException {
+    void oneButtonInfersAndProvesLemmasThatAreInsertedIndividually() throws IOException {
         var source =
                 TURNSTILE
                         .replace(
@@ -241,21 +255,19 @@ class ProofWindowTest {
                                 "self.open == self.lit && self.lit == self.paid ? self.visitors + 1"
                                         + " : -1, !self.open, !self.lit, !self.paid");
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            openProofTab(window, source);
+            openClaims(window, source);
             window.click("#prove-WithinCapacity");
             window.click("#infer-and-prove");
             var verdict = awaitVerdict(window);
             assertTrue(verdict.startsWith("Proved: NeverNegative holds"), verdict);
             window.screenshot("proof-inferred");
-            var proof = window.model().claims().proof();
-            var lemmas = Fx.call(proof::selectedLemmas);
-            window.click("#proof-result .lemma .check-box");
-            window.click("#insert-proof-lemmas");
-            window.await(proof.stateProperty(), ProofViewModel.State.Idle.class::isInstance);
+            var lemmas = awaitResult(window).suggestions();
+            window.click(".insert-lemma");
+            window.until("the insertion", () -> window.shows(".inserted-lemma"));
             assertEquals(2, Fx.call(() -> window.model().claims().rowsProperty().get().size()));
             var savedSource = Files.readString(folder.resolve("Turnstile.java"));
-            assertFalse(savedSource.contains("record " + lemmas.getFirst().name() + "("));
-            assertTrue(savedSource.contains("record " + lemmas.getLast().name() + "("));
+            assertTrue(savedSource.contains("record " + lemmas.getFirst().name() + "("));
+            assertFalse(savedSource.contains("record " + lemmas.getLast().name() + "("));
         }
     }
 
@@ -267,12 +279,12 @@ class ProofWindowTest {
                         .replace("record WithinCapacity", "@ProofOnly record NeverThree")
                         .replace("<= 3", "!= 3");
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
-            openProofTab(window, source);
+            openClaims(window, source);
             window.click("#prove-claims");
             assertTrue(awaitVerdict(window).startsWith("Not inductive: "));
             window.screenshot("proof-not-inductive");
 
-            window.click("#proof-result .open-trace");
+            window.click("#claim-details .open-trace");
             window.await(window.model().pageProperty(), Page.TRACE::equals);
             var trace = window.model().trace().displayedTraceProperty().get().orElseThrow();
             assertEquals(
@@ -284,25 +296,23 @@ class ProofWindowTest {
             window.click("#prove-NeverThree");
             window.click("#assume-lemmas");
             window.click("#prove-claims");
-            awaitProver(window);
-            window.await(
-                    window.model().claims().proof().stateProperty(),
-                    state ->
-                            state instanceof State.Finished it
-                                    && it.document()
-                                            .proofReport()
-                                            .outcome()
-                                            .label()
-                                            .equals("conditional"));
+            awaitResult(window, it -> it.verdict().toString().startsWith("Conditional: "));
             assertFalse(Fx.call(() -> window.shows(".banner-good")));
             window.screenshot("proof-conditional");
         }
     }
 
-    private void openProofTab(OpenWindow window, String source) throws IOException {
+    private void openClaims(OpenWindow window, String source) throws IOException {
         window.open(Files.writeString(folder.resolve("Turnstile.java"), source).toString());
         window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-        window.clickTab("Proof");
+    }
+
+    /// Waits until the table also lists the lemmas, which replaces its cells.
+    static void awaitLemmas(OpenWindow window) {
+        var areListed = new SimpleBooleanProperty();
+        Fx.run(() -> window.model().claims().withLemmas(_ -> areListed.set(true)));
+        window.await(areListed, it -> it);
+        Fx.awaitPulses(2);
     }
 
     /// Waits for as long as a started proof runs.
@@ -310,10 +320,24 @@ class ProofWindowTest {
         Fx.awaitUntimed(window.model().claims().proof().isBusy(), isBusy -> !isBusy);
     }
 
-    private static String awaitVerdict(OpenWindow window) {
+    static ProofResult awaitResult(OpenWindow window) {
+        return awaitResult(window, _ -> true);
+    }
+
+    static ProofResult awaitResult(OpenWindow window, Predicate<ProofResult> condition) {
+        var proof = window.model().claims().proof();
+        window.until(
+                "the start of the proof",
+                () ->
+                        proof.isBusy().get()
+                                || proof.resultProperty().get().filter(condition).isPresent());
         awaitProver(window);
-        window.await(
-                window.model().claims().proof().stateProperty(), State.Finished.class::isInstance);
+        return window.await(proof.resultProperty(), it -> it.filter(condition).isPresent())
+                .orElseThrow();
+    }
+
+    private static String awaitVerdict(OpenWindow window) {
+        awaitResult(window);
         return window.text("#proof-result .why-text");
     }
 }

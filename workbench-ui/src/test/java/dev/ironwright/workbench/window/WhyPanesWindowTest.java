@@ -44,6 +44,7 @@ class WhyPanesWindowTest {
             }
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             var claimName = claim == null ? firstViolatedClaim(window) : claim;
+            ProofWindowTest.awaitLemmas(window);
             window.clickLine(".claims-table", claimName);
             window.await(
                     window.model().claims().selectedClaimProperty(),

@@ -16,13 +16,15 @@ import java.util.Optional;
 /// @param failures the open obligations, in the order in which they were attempted
 /// @param unsupported the constructs outside the supported subset
 /// @param theorem the proved claims that the model's `@Theorem` names
+/// @param safetyProof the proof of the safety claims, if only a liveness claim then failed
 public record ProofFindings(
         Optional<Report> shortCheck,
         List<Failure> failures,
         List<ProofOutcome.Unsupported> unsupported,
         List<ClaimType> theorem,
         List<LivenessResult.Proved> livenessProofs,
-        Optional<LivenessFailure> livenessFailure) {
+        Optional<LivenessFailure> livenessFailure,
+        Optional<ProofReport> safetyProof) {
 
     /// Why a liveness claim is not proved.
     ///
@@ -52,5 +54,22 @@ public record ProofFindings(
     public ProofFindings {
         failures = List.copyOf(failures);
         unsupported = List.copyOf(unsupported);
+    }
+
+    public ProofFindings(
+            Optional<Report> shortCheck,
+            List<Failure> failures,
+            List<ProofOutcome.Unsupported> unsupported,
+            List<ClaimType> theorem,
+            List<LivenessResult.Proved> livenessProofs,
+            Optional<LivenessFailure> livenessFailure) {
+        this(
+                shortCheck,
+                failures,
+                unsupported,
+                theorem,
+                livenessProofs,
+                livenessFailure,
+                Optional.empty());
     }
 }

@@ -69,6 +69,7 @@ final class ProofRun {
     private volatile IntSupplier solverCallCount = () -> 0;
     private volatile Optional<Report> shortCheck = Optional.empty();
     private volatile List<ProofOutcome.Unsupported> unsupported = List.of();
+    private volatile Optional<ProofReport> safetyProof = Optional.empty();
     private final FailureAnalysis analysis = new FailureAnalysis();
     private final Optional<QueryFolder> queryFolder;
     private Supplier<List<QueryFolder.Entry>> provedEntries = List::of;
@@ -182,6 +183,10 @@ final class ProofRun {
     }
 
     ProofReport report(ProofOutcome outcome) {
+        return report(outcome, assumptions);
+    }
+
+    private ProofReport report(ProofOutcome outcome, List<String> usedAssumptions) {
         var statistics =
                 new ProofReport.Statistics(
                         obligationCount.getAsInt() + livenessEntries().size(),
@@ -190,13 +195,15 @@ final class ProofRun {
                         validatedBounds,
                         budget.elapsed());
         boolean isProved = outcome instanceof ProofOutcome.Proved;
+        boolean isModelError =
+                outcome instanceof ProofOutcome.Violated it && it.claimName().isEmpty();
         synchronized (omittedClaims) {
             return new ProofReport(
                     outcome,
                     isProved ? provedClaims : List.of(),
                     omittedClaims,
                     parameters,
-                    assumptions,
+                    usedAssumptions,
                     isProved ? generatedInvariants : List.of(),
                     new ProofFindings(
                             shortCheck,
@@ -206,7 +213,8 @@ final class ProofRun {
                             liveness.filter(_ -> isProved)
                                     .map(LivenessRun::proofs)
                                     .orElse(List.of()),
-                            liveness.flatMap(LivenessRun::failure)),
+                            liveness.flatMap(LivenessRun::failure),
+                            safetyProof.filter(_ -> !isProved && !isModelError)),
                     statistics);
         }
     }
@@ -251,8 +259,9 @@ final class ProofRun {
         provedEntries = () -> obligations.indexFor(search.claims());
         return runShortCheck(translated)
                 .or(() -> solve(translated, search, obligations, finder))
-                .or(() -> liveness.flatMap(it -> it.prove(search, obligations, solver, finder)))
                 .or(() -> findBrokenAssumption(translated, samples, search))
+                .or(() -> concludeSafety(translated, search))
+                .or(() -> liveness.flatMap(it -> it.prove(search, obligations, solver, finder)))
                 .orElseGet(() -> success(translated, search));
     }
 
@@ -317,6 +326,25 @@ final class ProofRun {
             return new ProofOutcome.Conditional(
                     requiredNames, Values.filter(names, it -> !requiredNames.contains(it)));
         }
+        setProved(
+                translated,
+                Values.concat(
+                        names,
+                        Values.map(translated.selection().livenessClaims(), ClaimType::name)));
+        return new ProofOutcome.Proved();
+    }
+
+    private void setProved(TranslatedModel translated, List<String> names) {
+        provedClaims = names;
+        theorem = Values.filter(translated.plans().theorem(), it -> names.contains(it.name()));
+    }
+
+    /// Records the safety claims as proved, unless a short check of the lemmas fails.
+    private Optional<ProofOutcome> concludeSafety(TranslatedModel translated, ProofSearch search) {
+        if (request.strategy().assumesLemmas()) {
+            return Optional.empty();
+        }
+        var names = Values.map(search.claims(), SymbolicClaim::name);
         if (shortCheck.isPresent()
                 && names.size() > translated.selection().requiredClaims().size()) {
             // The lemmas are reported as proved too, so the warnings must cover them.
@@ -329,20 +357,24 @@ final class ProofRun {
                     check.verdict() instanceof Verdict.Failed(var error, var _)
                             && SampledError.isOverflow(error.what());
             if (ShortSearch.isViolation(check) && !overflows) {
-                return new ProofOutcome.Violated(OpenObligation.refutedBy(check.verdict()), check);
+                return Optional.of(
+                        new ProofOutcome.Violated(
+                                OpenObligation.refutedBy(check.verdict()), check));
             }
             if (!overflows && !budget.isExhausted()) {
                 shortCheck = Optional.of(check);
             }
         }
-        provedClaims =
-                Values.concat(
-                        names,
-                        Values.map(translated.selection().livenessClaims(), ClaimType::name));
-        theorem =
-                Values.filter(translated.plans().theorem(), it -> provedClaims.contains(it.name()));
+        setProved(translated, names);
         generatedInvariants = Values.map(search.guesses(), GuessedInvariant::name);
-        return new ProofOutcome.Proved();
+        if (liveness.isPresent() && !names.isEmpty()) {
+            safetyProof =
+                    Optional.of(
+                            report(
+                                    new ProofOutcome.Proved(),
+                                    translated.describeAssumptions(request)));
+        }
+        return Optional.empty();
     }
 
     /// Finds what a proof assumes to be absent, such as an overflow, and what makes it vacuous.

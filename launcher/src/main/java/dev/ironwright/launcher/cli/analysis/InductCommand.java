@@ -73,7 +73,12 @@ public final class InductCommand implements Command {
         var timeLimit = new TimeLimit(inductArguments.limits().totalTimeLimit(), searchControl);
         boolean isJsonOutput = options.outputFormat() == OutputFormat.JSON;
         var loadedModel =
-                timeLimit.runWithinLimit("loading", () -> inductArguments.modelChoice().load());
+                timeLimit.runWithinLimit(
+                        "loading",
+                        () ->
+                                inductArguments
+                                        .modelChoice()
+                                        .loadForClaims(options.allValues("--invariant")));
         loadedModel.ifPresent(it -> it.warnOfAmbiguities(console));
         if (loadedModel.isEmpty()) {
             var reason = InductArguments.notLoadedReason(searchControl.stopped());

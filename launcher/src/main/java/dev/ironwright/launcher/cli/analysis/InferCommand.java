@@ -62,7 +62,12 @@ public final class InferCommand implements Command {
         var inferArguments = InductArguments.parse("infer", options, List.of());
         var timeLimit = new TimeLimit(inferArguments.limits().totalTimeLimit(), searchControl);
         var loadedModel =
-                timeLimit.runWithinLimit("loading", () -> inferArguments.modelChoice().load());
+                timeLimit.runWithinLimit(
+                        "loading",
+                        () ->
+                                inferArguments
+                                        .modelChoice()
+                                        .loadForClaims(options.allValues("--property")));
         loadedModel.ifPresent(it -> it.warnOfAmbiguities(console));
         if (loadedModel.isEmpty()) {
             var reason = InductArguments.notLoadedReason(searchControl.stopped());

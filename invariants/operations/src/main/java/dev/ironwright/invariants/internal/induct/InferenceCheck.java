@@ -12,6 +12,7 @@ import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
+import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
@@ -113,10 +114,14 @@ public record InferenceCheck(
                     Maps.transformValues(
                             ModelDescriptions.boundValues(instance),
                             ModelDescriptions::formatBoundValue);
-            instanceWithLemmas =
-                    modelWithLemmas
-                            .model()
-                            .within(settings, Optional.of(instance.setup().network()));
+            boolean needsProofOnly =
+                    propertyNames.stream()
+                            .anyMatch(it -> modelWithLemmas.model().claim(it).isEmpty());
+            var model =
+                    needsProofOnly
+                            ? Prover.modelWithProofOnlyClaims(modelWithLemmas)
+                            : modelWithLemmas.model();
+            instanceWithLemmas = model.within(settings, Optional.of(instance.setup().network()));
         }
         var invariantNames = new ArrayList<>(propertyNames);
         inductiveResult.lemmas().forEach(lemma -> invariantNames.add(lemma.name()));

@@ -1,6 +1,11 @@
 package dev.ironwright.invariants.internal.induct;
 
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
@@ -17,6 +22,8 @@ import java.util.stream.Collectors;
 public record LemmaInserter(Span protocolSpan) {
 
     private static final String INTERFACE_NAME = "InferredLemmas";
+    private static final List<Class<?>> API_TYPES =
+            List.of(Invariant.class, At.class, Packet.class, Packets.class, HostId.class);
 
     /// Returns nothing if the protocol's source is unavailable.
     public static Optional<LemmaInserter> of(Loaded loadedModel) {
@@ -52,9 +59,7 @@ public record LemmaInserter(Span protocolSpan) {
     /// that an earlier call inserted stay, and are not repeated.
     public SourceFile sourceWithProofOnlyLemmas(List<InferenceOutcome.InferredLemma> lemmas) {
         var text = protocolSpan.file().text();
-        var missing =
-                Values.filter(
-                        lemmas, it -> !withoutSpaces(text).contains(withoutSpaces(afterName(it))));
+        var missing = Values.filter(lemmas, it -> !declares(text, it));
         if (missing.isEmpty()) {
             return protocolSpan.file();
         }
@@ -72,14 +77,45 @@ public record LemmaInserter(Span protocolSpan) {
                 new StringBuilder(text).insert(opening.end(), records).toString());
     }
 
+    /// Returns whether the source has the lemma, under any name.
+    public static boolean declares(String source, InferenceOutcome.InferredLemma lemma) {
+        return normalized(source).contains(normalized(afterName(lemma)));
+    }
+
+    /// Returns the lemma with a name that the given source does not use, and with qualified
+    /// names for the API types that this file does not import.
+    public InferenceOutcome.InferredLemma adapt(
+            InferenceOutcome.InferredLemma lemma, String modelSource) {
+        var name = lemma.name();
+        for (int i = 2; declaresType(modelSource, name); i++) {
+            name = lemma.name() + i;
+        }
+        var source = lemma.javaSource().replace("record " + lemma.name(), "record " + name);
+        for (var type : API_TYPES) {
+            if (!importsType(type) && !declaresType(modelSource, type.getSimpleName())) {
+                source =
+                        source.replaceAll(
+                                "(?<![\\w.])" + type.getSimpleName() + "\\b", type.getName());
+            }
+        }
+        return new InferenceOutcome.InferredLemma(
+                name, lemma.comment(), source, lemma.excludedCounterexample());
+    }
+
+    private static boolean declaresType(String source, String name) {
+        return Pattern.compile("\\b(record|class|interface|enum)\\s+" + Pattern.quote(name) + "\\b")
+                .matcher(source)
+                .find();
+    }
+
     /// Returns a lemma's components and body. Inference gives a known lemma a new name.
     private static String afterName(InferenceOutcome.InferredLemma lemma) {
         var start = "record " + lemma.name();
         return lemma.javaSource().substring(lemma.javaSource().indexOf(start) + start.length());
     }
 
-    private static String withoutSpaces(String source) {
-        return source.replaceAll("\\s", "");
+    private static String normalized(String source) {
+        return source.replaceAll("\\s", "").replace(Invariant.class.getPackageName() + ".", "");
     }
 
     /// Returns the declaration of an interface that holds the lemmas.

@@ -57,8 +57,9 @@ public record LivenessSection(ProofFindings findings) {
                                 var trace =
                                         new TitledTrace(
                                                 new Trace(shown.state(), List.of()),
-                                                "unknown",
-                                                "that blocks the proof of " + failure.claim(),
+                                                "not-inductive",
+                                                "has a state that blocks the proof of "
+                                                        + failure.claim(),
                                                 failure.problem());
                                 out.addGap();
                                 out.add(

@@ -35,12 +35,12 @@ record OpenObligationsSection(
         }
     }
 
-    private static String statusOf(ProofFindings.Failure failure) {
+    static String statusOf(ProofFindings.Failure failure) {
         return switch (failure.answer()) {
             case SAT ->
                     failure.counterexample().filter(SolverCounterexample::isConfirmed).isPresent()
-                            ? "sat, confirmed by the compiled model"
-                            : "sat, not confirmed";
+                            ? "has a counterexample, confirmed by the compiled model"
+                            : "has a counterexample, not confirmed";
             case RESOURCE_LIMIT -> "the solver reached its resource limit";
             case UNKNOWN -> "the solver cannot decide it";
             case UNSAT -> throw new IllegalArgumentException("not open: " + failure);
@@ -62,7 +62,7 @@ record OpenObligationsSection(
         }
     }
 
-    private void addCounterexample(ProofFindings.Failure failure) {
+    void addCounterexample(ProofFindings.Failure failure) {
         var counterexample = failure.counterexample().orElseThrow();
         var instance = counterexample.size().instance();
         var action = failure.obligation().actionName().orElseThrow();
@@ -160,7 +160,7 @@ record OpenObligationsSection(
                             + " the state by a lemma. If the code uses none, please report a bug.";
         }
         return failure.answer() == Answer.SAT
-                ? "It answered sat, but no small counterexample was found, so another --seed will"
+                ? "It reports a counterexample, but no small one was found, so another --seed will"
                         + " not help. Search at the large bounds that you suspect with --set"
                         + " NAME=VALUE. If the claim depends on counting, see \"Sizes of sets\" in"
                         + " the manual's page on proofs."

@@ -63,15 +63,15 @@ public record ProofDocument(
             out.addCode(inserter.proofOnlyInterface(inferredLemmas()));
             out.addGap();
         }
-        return buildWithVerdict(out);
+        return buildWithVerdict(out, true);
     }
 
-    /// Returns the report without the source of the inferred lemmas.
+    /// Returns the report without the inferred lemmas and the parts that [OpenClaims] has.
     public ReportDocument summaryReport() {
-        return buildWithVerdict(new DocumentBuilder());
+        return buildWithVerdict(new DocumentBuilder(), false);
     }
 
-    private ReportDocument buildWithVerdict(DocumentBuilder out) {
+    private void addInferenceFailures(DocumentBuilder out) {
         if (!(proofReport.outcome() instanceof ProofOutcome.Violated)) {
             inference
                     .flatMap(ProofInference::failureReason)
@@ -82,10 +82,15 @@ public record ProofDocument(
                     .flatMap(ProofInference::outcome)
                     .ifPresent(it -> InferenceDocument.addFailures(it, out));
         }
+    }
+
+    private ReportDocument buildWithVerdict(DocumentBuilder out, boolean showsFailures) {
+        addInferenceFailures(out);
         addWarnings(out);
+        var failuresOut = showsFailures ? out : new DocumentBuilder();
         var obligations =
                 new OpenObligationsSection(
-                        proofReport.findings().failures(), loadedModel.sources(), out);
+                        proofReport.findings().failures(), loadedModel.sources(), failuresOut);
         obligations.addList();
         switch (proofReport.outcome()) {
             case ProofOutcome.Proved _ ->
@@ -120,13 +125,18 @@ public record ProofDocument(
             }
             case ProofOutcome.Undecided undecided -> {
                 obligations.addCounterexamples();
-                new LivenessSection(proofReport.findings()).addFailure(out);
-                addUndecided(undecided, out);
+                new LivenessSection(proofReport.findings()).addFailure(failuresOut);
+                addUndecided(undecided, !showsFailures, out);
                 addDroppedLemmas(out);
             }
             case ProofOutcome.Unsupported first -> addUnsupported(first, out);
             case ProofOutcome.SolverUnavailable(var reason) -> out.addText(reason);
         }
+        proofReport
+                .findings()
+                .safetyProof()
+                .ifPresent(
+                        it -> new ProvedSection(it, loadedModel.sources()).addAsPartialResult(out));
         return out.build(List.of(verdictSentence()));
     }
 
@@ -266,7 +276,8 @@ public record ProofDocument(
                 : boundValue instanceof Number number && number.longValue() > maximum;
     }
 
-    private static void addUndecided(ProofOutcome.Undecided undecided, DocumentBuilder out) {
+    private static void addUndecided(
+            ProofOutcome.Undecided undecided, boolean isBrief, DocumentBuilder out) {
 
         if (!undecided.searchedInstances().isEmpty()) {
             var searchedBounds =
@@ -278,7 +289,11 @@ public record ProofDocument(
             out.addText(
                     "Short searches found no counterexample"
                             + (searchedBounds.isEmpty() ? "." : " at these bounds:"));
-            searchedBounds.forEach(out::addDetail);
+            if (isBrief) {
+                out.addItems("", searchedBounds);
+            } else {
+                searchedBounds.forEach(out::addDetail);
+            }
             var instance = undecided.searchedInstances().getFirst();
             if (PacketOrder.isIgnoredIn(instance)) {
                 out.addText(PacketOrder.advice(instance));

@@ -81,6 +81,14 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
                         TextFormat.formatDuration(statistics.elapsed())));
     }
 
+    /// Adds the safety claims of a proof in which only liveness failed.
+    void addAsPartialResult(DocumentBuilder out) {
+        out.addHeading("Safety claims that were proved");
+        out.addItems("", proofReport.provedClaims());
+        out.addItems("Bounds", proofReport.parameters());
+        proofReport.assumptions().forEach(out::addText);
+    }
+
     private void addOmittedClaims(DocumentBuilder out) {
         var reasons = proofReport.omittedClaims();
         if (reasons.size() <= MAX_LISTED_ITEMS) {

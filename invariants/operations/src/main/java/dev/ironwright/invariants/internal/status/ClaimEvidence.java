@@ -160,8 +160,14 @@ public record ClaimEvidence(
         report.omittedClaims().keySet().stream()
                 .filter(report::isKnownToBeFalse)
                 .forEach(names::add);
-        return new ClaimEvidence(violations, proofs, modelError, Collections.unmodifiableSet(names))
-                .withOutcome(request, report);
+        var evidence =
+                new ClaimEvidence(
+                                violations, proofs, modelError, Collections.unmodifiableSet(names))
+                        .withOutcome(request, report);
+        return report.findings()
+                .safetyProof()
+                .map(it -> evidence.withOutcome(request, it))
+                .orElse(evidence);
     }
 
     private ClaimEvidence withOutcome(ProofRequest request, ProofReport report) {

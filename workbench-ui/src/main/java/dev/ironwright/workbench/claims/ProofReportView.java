@@ -1,0 +1,180 @@
+package dev.ironwright.workbench.claims;
+
+import dev.ironwright.invariants.internal.induct.LemmaInserter;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.workbench.claims.ProofResult.Suggestion;
+import dev.ironwright.workbench.claims.ReportLine.Style;
+import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.Panes;
+
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+import org.kordamp.ikonli.feather.Feather;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Shows the latest proof's verdict, its suggested lemmas and the rest of its report.
+final class ProofReportView extends ScrollPane {
+
+    private static final String INTRODUCTION =
+            "Prove covers the selected claims for any number of hosts. If it fails, it shows the"
+                + " action, the state to exclude and lemmas to insert. Infer and prove finds the"
+                + " lemmas itself. A liveness claim is proved only if you select it.";
+
+    private final ClaimsPageViewModel model;
+    private final ProofViewModel proof;
+    private final ClaimCommands commands;
+    private final VBox content = new VBox(6);
+    private final Set<Suggestion> expandedSuggestions = new HashSet<>();
+
+    ProofReportView(ClaimsPageViewModel model, ClaimCommands commands) {
+        this.model = model;
+        this.commands = commands;
+        proof = model.proof();
+        content.setId("proof-result");
+        content.getStyleClass().add("why");
+        setContent(content);
+        setFitToWidth(true);
+        setFocusTraversable(true);
+        getStyleClass().addAll("why-scroll", "proof-report");
+        model.inputsProperty().subscribe((_, _) -> update());
+        proof.resultProperty()
+                .subscribe(result -> {
+                    expandedSuggestions.clear();
+                    result.map(ProofResult::suggestions)
+                            .filter(it -> it.size() == 1)
+                            .ifPresent(expandedSuggestions::addAll);
+                    update();
+                    setVvalue(0);
+                });
+    }
+
+    private void update() {
+        Panes.keepFocusWithin(this);
+        content.getChildren().clear();
+        proof.resultProperty()
+                .get()
+                .ifPresentOrElse(this::showResult, () -> addLine(Style.QUIET, INTRODUCTION));
+    }
+
+    private void showResult(ProofResult result) {
+        boolean isCurrent = proof.currentResult().isPresent();
+        var heading = Panes.headingLabel("Result of " + result.method().label());
+        if (!isCurrent) {
+            heading.setText(heading.getText() + " · outdated: it predates your last changes");
+            heading.setId("proof-outdated");
+        }
+        content.getChildren().add(heading);
+        var verdict = result.verdict().toString();
+        addLine(
+                isCurrent ? ReportLine.styleFor(result.verdict().severity()) : Style.TEXT,
+                Character.toUpperCase(verdict.charAt(0)) + verdict.substring(1));
+        result.unsupportedLocation()
+                .ifPresent(location -> {
+                    var link =
+                            Buttons.linkButton(
+                                    "Go to the line", () -> commands.showSource().accept(location));
+                    link.setId("show-unsupported-line");
+                    content.getChildren().add(link);
+                });
+        if (!result.suggestions().isEmpty()) {
+            showSuggestions(result);
+        }
+        content.getChildren().addAll(commands.viewsOf(proof.render(result.lines())));
+        if (!result.commandLine().isEmpty()) {
+            addLine(Style.HEADING, "Equivalent command");
+            addLine(Style.CODE, result.commandLine());
+        }
+    }
+
+    private void showSuggestions(ProofResult result) {
+        var files = model.currentModel().map(it -> it.sources().files()).orElse(List.of());
+        var missing =
+                Values.filter(
+                        result.suggestions(),
+                        it ->
+                                files.stream()
+                                        .noneMatch(file ->
+                                                LemmaInserter.declares(file.text(), it.toLemma())));
+        var insertAll =
+                insertButton(
+                        "Insert all", result.suggestionWarning().isEmpty() ? missing : List.of());
+        insertAll.setId("insert-lemmas");
+        content.getChildren()
+                .add(
+                        row(
+                                Panes.headingLabel(result.suggestionsHeading()),
+                                Panes.spacer(),
+                                insertAll));
+        if (!result.suggestionWarning().isEmpty()) {
+            addLine(Style.CAUTION, result.suggestionWarning());
+        }
+        if (!commands.isSourceEditable().get()) {
+            addLine(
+                    Style.QUIET,
+                    "To insert lemmas into a built-in protocol, first save a copy on the Model"
+                            + " page.");
+        }
+        result.suggestions()
+                .forEach(it -> content.getChildren().add(createCard(it, missing.contains(it))));
+    }
+
+    private VBox createCard(Suggestion suggestion, boolean isMissing) {
+        var statement =
+                new ReportLineView(
+                        ReportLine.of(Style.TEXT, suggestion.statement()), commands.openTrace());
+        HBox.setHgrow(statement, Priority.ALWAYS);
+        statement.setAlignment(Pos.CENTER_LEFT);
+        var details = new VBox(6);
+        details.getChildren().setAll(commands.viewsOf(proof.render(suggestion.details())));
+        Panes.setShown(details, expandedSuggestions.contains(suggestion));
+        var detailsLink =
+                Buttons.linkButton(
+                        "Details",
+                        () -> {
+                            if (!expandedSuggestions.remove(suggestion)) {
+                                expandedSuggestions.add(suggestion);
+                            }
+                            Panes.setShown(details, expandedSuggestions.contains(suggestion));
+                        });
+        detailsLink.getStyleClass().add("lemma-details");
+        var button =
+                isMissing
+                        ? insertButton("Insert", List.of(suggestion))
+                        : insertButton("Inserted", List.of());
+        button.getStyleClass().add(isMissing ? "insert-lemma" : "inserted-lemma");
+        var card = new VBox(6, row(statement, detailsLink, button), details);
+        card.getStyleClass().add("lemma");
+        return card;
+    }
+
+    private Button insertButton(String text, List<Suggestion> suggestions) {
+        var button =
+                Buttons.labelledButton(
+                        Feather.PLUS,
+                        text,
+                        "Add to the protocol's class, and save",
+                        () -> commands.insertLemmas().accept(suggestions));
+        button.setDisable(suggestions.isEmpty() || !commands.isSourceEditable().get());
+        return button;
+    }
+
+    private static HBox row(Node... nodes) {
+        var row = new HBox(8, nodes);
+        row.setAlignment(Pos.CENTER_LEFT);
+        return row;
+    }
+
+    private void addLine(Style style, String text) {
+        content.getChildren()
+                .add(new ReportLineView(ReportLine.of(style, text), commands.openTrace()));
+    }
+}

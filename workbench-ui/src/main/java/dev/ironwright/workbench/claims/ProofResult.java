@@ -1,0 +1,92 @@
+package dev.ironwright.workbench.claims;
+
+import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The result of any [ProofMethod]. It contains only text, so that it can be stored.
+///
+/// @param lines the report, without the verdict and the parts about single claims
+/// @param claims the outcome for each claim or lemma that has one, by name
+/// @param suggestionWarning a reason not to insert the suggestions, or empty
+/// @param commandLine the equivalent command, or empty
+public record ProofResult(
+        ProofMethod method,
+        ResultInputs inputs,
+        Sentence verdict,
+        List<Line> lines,
+        Map<String, ClaimOutcome> claims,
+        List<Suggestion> suggestions,
+        String suggestionWarning,
+        Optional<Location> unsupportedLocation,
+        String commandLine) {
+
+    /// A line of the report.
+    ///
+    /// @param index identifies the line's trace or figure in the session that produced it
+    public record Line(ReportLine.Style style, String text, int index) {}
+
+    /// The outcome for one claim.
+    ///
+    /// @param summary a few words, such as `broken by Commit`
+    public record ClaimOutcome(Severity severity, String summary, List<Line> lines) {}
+
+    /// A line in one of the model's files.
+    public record Location(String fileName, int line) {}
+
+    /// A lemma that the user can insert into the model.
+    public record Suggestion(String name, String statement, String source, List<Line> details) {
+
+        public InferredLemma toLemma() {
+            return new InferredLemma(name, statement, source, Optional.empty());
+        }
+    }
+
+    /// Returns true if the requested claims were proved for all bounds, perhaps with caveats.
+    public boolean isProved() {
+        return !method.isBounded() && verdict.openingWords().startsWith("Proved");
+    }
+
+    List<String> failedClaims() {
+        return claims.entrySet().stream()
+                .filter(it -> it.getValue().severity() == Severity.BAD)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /// Returns the report for an export, without the command line.
+    ReportDocument toDocument() {
+        var out = new DocumentBuilder();
+        claims.values().stream()
+                .filter(it -> it.severity() == Severity.BAD)
+                .forEach(it -> addLines(it.lines(), out));
+        addLines(lines, out);
+        if (!suggestions.isEmpty()) {
+            out.addHeading(suggestionsHeading());
+            suggestions.forEach(it -> out.addCode(it.source()));
+        }
+        return out.build(List.of(verdict));
+    }
+
+    String suggestionsHeading() {
+        return isProved() ? "Inferred lemmas, which the proof uses" : "Suggested lemmas";
+    }
+
+    private static void addLines(List<Line> lines, DocumentBuilder out) {
+        for (var line : lines) {
+            switch (line.style()) {
+                case HEADING -> out.addHeading(line.text());
+                case CODE -> out.addCode(line.text());
+                case BAD -> out.addText(Severity.BAD, 1, line.text());
+                case CAUTION -> out.addText(Severity.CAUTION, 1, line.text());
+                case TEXT, GOOD, QUIET -> out.addText(line.text());
+            }
+        }
+    }
+}

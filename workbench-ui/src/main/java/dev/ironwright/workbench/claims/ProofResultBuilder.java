@@ -1,0 +1,407 @@
+package dev.ironwright.workbench.claims;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Multimaps;
+
+import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.invariants.induction.InductionReport.Consecution;
+import dev.ironwright.invariants.induction.ObligationOutcome;
+import dev.ironwright.invariants.induction.inference.InferenceOutcome;
+import dev.ironwright.invariants.internal.induct.InductionDocument;
+import dev.ironwright.invariants.internal.induct.InferenceDocument;
+import dev.ironwright.invariants.internal.induct.InferenceResult;
+import dev.ironwright.invariants.internal.prove.OpenClaims;
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.prover.ProofFindings;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.document.DocumentBlock.Text;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.text.AnsiStyle;
+import dev.ironwright.invariants.report.text.TraceText;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.workbench.claims.ProofResult.ClaimOutcome;
+import dev.ironwright.workbench.claims.ProofResult.Line;
+import dev.ironwright.workbench.claims.ProofResult.Suggestion;
+import dev.ironwright.workbench.claims.ReportLine.Style;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Converts the report of a proof, an induction check or an inference to a [ProofResult].
+final class ProofResultBuilder {
+
+    private static final Pattern RECORD_NAME = Pattern.compile("(?m)^record ([^(\\s]+)");
+
+    private final ProofTask task;
+    private final List<ReportLine> allLines = new ArrayList<>();
+    private final List<Line> reportLines = new ArrayList<>();
+    private final Map<String, ClaimOutcome> claims = new LinkedHashMap<>();
+    private final Map<String, Suggestion> suggestionsByBody = new LinkedHashMap<>();
+    private final Set<String> suggestedSources = new HashSet<>();
+    private String suggestionWarning = "";
+    private Optional<ProofResult.Location> unsupportedLocation = Optional.empty();
+
+    ProofResultBuilder(ProofTask task) {
+        this.task = task;
+    }
+
+    /// Reports the last attempt, together with the claims that earlier ones decided.
+    ProofTask.Output ofProofs(List<ProofDocument> attempts) {
+        var document = attempts.getLast();
+        var requested = task.request().propertyNames();
+        for (var name :
+                requested.isEmpty()
+                        ? ProofAttempt.safetyClaimNames(task.subject().instance().model())
+                        : requested) {
+            claims.put(name, new ClaimOutcome(Severity.NEUTRAL, "not proved", List.of()));
+        }
+        for (var lemma : document.inferredLemmas()) {
+            addSuggestion(lemma.javaSource(), List.of(line(Style.CODE, lemma.javaSource())));
+        }
+        if (!document.inferredLemmas().isEmpty() && !attempts.getFirst().proofReport().isProved()) {
+            suggestionWarning = "These candidates are not proved.";
+        }
+        attempts.forEach(this::addOutcomes);
+        unsupportedLocation =
+                document.unsupportedLocation()
+                        .map(it -> new ProofResult.Location(it.file().name(), it.firstLine()));
+        return build(
+                document.summaryReport(),
+                evidence -> {
+                    var result = evidence;
+                    for (var attempt : attempts) {
+                        result = result.withProof(task.request(), attempt.proofReport());
+                    }
+                    return result;
+                });
+    }
+
+    private void addOutcomes(ProofDocument document) {
+        var report = document.proofReport();
+        report.droppedLemmas()
+                .forEach((name, reason) ->
+                        claims.put(
+                                name,
+                                new ClaimOutcome(
+                                        Severity.CAUTION,
+                                        "not used",
+                                        List.of(
+                                                line(
+                                                        Style.CAUTION,
+                                                        "The proof could not use this lemma: "
+                                                                + reason
+                                                                + ".")))));
+        for (var name : report.findings().safetyProof().orElse(report).provedClaims()) {
+            claims.put(name, new ClaimOutcome(Severity.GOOD, "proved", List.of()));
+        }
+        for (var argument : report.findings().livenessProofs()) {
+            claims.put(
+                    argument.claim(),
+                    new ClaimOutcome(
+                            Severity.GOOD,
+                            "proved",
+                            Values.map(argument.steps(), it -> line(Style.TEXT, it))));
+        }
+        addFailures(new OpenClaims(report.findings(), document.loadedModel().sources()));
+        switch (report.outcome()) {
+            case ProofOutcome.NotInductive it -> it.induction().ifPresent(this::addSuggestions);
+            case ProofOutcome.Violated it ->
+                    it.claimName().ifPresent(name -> addViolation(name, it));
+            case ProofOutcome.Conditional it -> {
+                it.claimNames()
+                        .forEach(name ->
+                                claims.put(
+                                        name,
+                                        new ClaimOutcome(
+                                                Severity.CAUTION, "conditional", List.of())));
+                it.assumedNames()
+                        .forEach(name ->
+                                claims.put(
+                                        name,
+                                        new ClaimOutcome(Severity.NEUTRAL, "assumed", List.of())));
+            }
+            default -> {}
+        }
+    }
+
+    private void addViolation(String claimName, ProofOutcome.Violated violation) {
+        var subject = task.subject().atBoundsOf(violation.search().instance());
+        var lines = new ArrayList<Line>();
+        DisplayedTrace.of(subject, violation.search().verdict())
+                .ifPresent(trace -> {
+                    lines.add(
+                            register(
+                                    ReportLine.withTrace(
+                                            "This execution "
+                                                    + trace.title()
+                                                    + ", so no lemma can help.",
+                                            trace)));
+                    lines.add(stepsOf(trace));
+                });
+        claims.put(claimName, new ClaimOutcome(Severity.BAD, "counterexample", lines));
+    }
+
+    private void addFailures(OpenClaims open) {
+        Multimaps.index(open.findings().failures(), it -> it.obligation().claimName())
+                .asMap()
+                .forEach((claimName, failures) -> {
+                    var lines =
+                            failures.stream()
+                                    .flatMap(it -> linesOf(open.reportOf(it)).stream())
+                                    .toList();
+                    claimName.ifPresentOrElse(
+                            name ->
+                                    claims.put(
+                                            name,
+                                            new ClaimOutcome(
+                                                    Severity.BAD, summaryOf(failures), lines)),
+                            () -> reportLines.addAll(lines));
+                });
+        open.findings()
+                .livenessFailure()
+                .ifPresent(it ->
+                        claims.put(
+                                it.claim(),
+                                new ClaimOutcome(
+                                        Severity.BAD,
+                                        "progress not proved",
+                                        linesOf(open.livenessReport()))));
+    }
+
+    private static String summaryOf(Collection<ProofFindings.Failure> failures) {
+        if (failures.stream().allMatch(it -> it.obligation().isImplication())) {
+            return "not implied by its lemmas";
+        }
+        var actions =
+                failures.stream()
+                        .map(it -> it.obligation().actionName().orElse("setup"))
+                        .distinct()
+                        .toList();
+        boolean areConfirmed = failures.stream().allMatch(ProofFindings.Failure::breaksClaim);
+        return (areConfirmed ? "broken by " : "open for ") + String.join(", ", actions);
+    }
+
+    ProofTask.Output ofInduction(InductionReport report) {
+        var document = new InductionDocument(report);
+        addSuggestions(report);
+        Multimaps.index(report.consecutionResults(), Consecution::invariantName)
+                .asMap()
+                .forEach((name, checks) -> {
+                    var outcome = inductionOutcome(document, name, List.copyOf(checks));
+                    if (!name.equals(InductionReport.TYPE_INVARIANT_NAME)) {
+                        claims.put(name, outcome);
+                    } else if (outcome.severity() == Severity.BAD) {
+                        reportLines.addAll(outcome.lines());
+                    }
+                });
+        return build(
+                document.summaryReport(),
+                evidence -> {
+                    var result = evidence;
+                    for (var name :
+                            Values.filter(
+                                    task.request().propertyNames(),
+                                    report.violatedClaimNames()::contains)) {
+                        result = result.withViolation(name, report.instance());
+                    }
+                    return result;
+                });
+    }
+
+    private ClaimOutcome inductionOutcome(
+            InductionDocument document, String name, List<Consecution> checks) {
+        var broken = Values.filter(checks, it -> it.outcome() instanceof ObligationOutcome.Broken);
+        var unknown =
+                Values.filter(checks, it -> it.outcome() instanceof ObligationOutcome.Unknown);
+        var lines = new ArrayList<Line>();
+        Values.concat(broken, unknown)
+                .forEach(it -> lines.addAll(linesOf(document.consecutionReport(it))));
+        var initially = document.initiationStatus(name);
+        var rows =
+                new ArrayList<>(
+                        List.of(
+                                List.of(
+                                        Text.of("initially"),
+                                        initially,
+                                        Text.of(""),
+                                        Text.of(""))));
+        for (var check : checks) {
+            rows.add(
+                    List.of(
+                            Text.of(check.actionName()),
+                            InductionDocument.statusText(check.outcome()),
+                            Text.of(TextFormat.formatCount(check.transitionCount())),
+                            Text.of(TextFormat.formatDuration(check.timeSpent()))));
+        }
+        var table = new DocumentBuilder();
+        table.addTable(List.of("Action", "Result", "Transitions", "Time"), rows);
+        lines.addAll(linesOf(table.build()));
+        if (initially.severity() == Severity.BAD) {
+            return new ClaimOutcome(Severity.BAD, "false initially", lines);
+        }
+        if (!broken.isEmpty()) {
+            return new ClaimOutcome(
+                    Severity.BAD,
+                    "broken by " + String.join(", ", Values.map(broken, Consecution::actionName)),
+                    lines);
+        }
+        if (!unknown.isEmpty() || initially.severity() == Severity.CAUTION) {
+            return new ClaimOutcome(Severity.CAUTION, "undecided", lines);
+        }
+        return document.inductionReport().isInductive()
+                ? new ClaimOutcome(Severity.GOOD, "inductive in the bounds", lines)
+                : new ClaimOutcome(Severity.NEUTRAL, "preserved if all hold", lines);
+    }
+
+    ProofTask.Output ofInference(InferenceResult result) {
+        var document = new InferenceDocument(result);
+        var summary = document.summaryReport();
+        result.lemmas()
+                .forEach(it -> addSuggestion(it.javaSource(), linesOf(document.lemmaReport(it))));
+        var failures = result.outcome().failedExplorations();
+        if (failures.stream().anyMatch(InferenceOutcome.Exploration::showsBug)) {
+            suggestionWarning =
+                    "Fix the model before you insert lemmas. At other bounds, a lemma may fail"
+                            + " first and hide the bug.";
+        }
+        // The summary has the trace of the first failure.
+        failures.stream()
+                .skip(1)
+                .forEach(failure ->
+                        InferenceDocument.traceOf(failure)
+                                .map(it ->
+                                        DisplayedTrace.of(
+                                                task.subject().atBoundsOf(failure.instance()), it))
+                                .map(it ->
+                                        ReportLine.withTrace(
+                                                "Also, "
+                                                        + InferenceDocument.describeFailure(failure)
+                                                        + ".",
+                                                it))
+                                .ifPresent(it -> reportLines.add(register(it))));
+        if (result.outcome() instanceof InferenceOutcome.Inductive) {
+            var severity = summary.conclusion().getFirst().severity();
+            var text =
+                    result.lemmas().isEmpty() ? "inductive in the bounds" : "inductive with lemmas";
+            result.propertyNames()
+                    .forEach(it -> claims.put(it, new ClaimOutcome(severity, text, List.of())));
+        }
+        result.brokenClaimNames()
+                .forEach(it ->
+                        claims.put(it, new ClaimOutcome(Severity.BAD, "not inductive", List.of())));
+        return build(summary, it -> it.withInference(result.outcome(), result.instance()));
+    }
+
+    private void addSuggestions(InductionReport report) {
+        for (var check : report.consecutionResults()) {
+            if (check.outcome() instanceof ObligationOutcome.Broken(var counterexample)
+                    && !counterexample.suggestedLemma().isEmpty()) {
+                var source = counterexample.suggestedLemma();
+                var reason =
+                        "Holds in the explored states, and excludes some states from which %s breaks %s."
+                                .formatted(check.actionName(), check.invariantName());
+                suggestedSources.add(source.strip());
+                addSuggestion(
+                        source,
+                        List.of(line(Style.QUIET, reason), line(Style.CODE, source.strip())));
+            }
+        }
+    }
+
+    private void addSuggestion(String source, List<Line> details) {
+        var name = RECORD_NAME.matcher(source).results().findFirst().orElseThrow().group(1);
+        var statement =
+                source.lines()
+                        .takeWhile(it -> it.startsWith("///"))
+                        .map(it -> it.substring("///".length()).strip())
+                        .collect(Collectors.joining(" "));
+        // Two lemmas about different types may read alike.
+        var key = source.replace(name, "").replaceAll("\\s", "");
+        suggestionsByBody.putIfAbsent(key, new Suggestion(name, statement, source, details));
+    }
+
+    /// Renders a report without its verdict and suggestions, and with the states to exclude.
+    private List<Line> linesOf(ReportDocument document) {
+        var lines = new ArrayList<Line>();
+        var withoutVerdict = new ReportDocument(document.body(), document.warnings(), List.of());
+        for (var line : ReportLine.of(task.subject(), withoutVerdict)) {
+            if (suggestedSources.contains(line.text().strip())) {
+                lines.removeLast(); // The sentence that introduces the suggestion.
+                continue;
+            }
+            lines.add(register(line));
+            line.trace()
+                    .filter(it -> it.outcome() == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE)
+                    .ifPresent(it -> lines.add(stepsOf(it)));
+        }
+        return lines;
+    }
+
+    private Line stepsOf(DisplayedTrace trace) {
+        var tree = TraceTree.of(trace.trace(), trace.configuredModel().instance());
+        var text =
+                String.join(
+                                "\n",
+                                new TraceText(AnsiStyle.NONE)
+                                        .formatLines(tree, trace.loopStartIndex()))
+                        .stripIndent();
+        boolean isArbitrary = trace.outcome() == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE;
+        boolean lacksPackets =
+                tree.initialState().packetsInFlight().isEmpty()
+                        && task.subject().instance().model().actions().stream()
+                                .anyMatch(it -> it.message().isPresent());
+        var caption =
+                (trace.title().endsWith(" a reachable state")
+                                ? "reachable state"
+                                : "state to exclude")
+                        + (lacksPackets ? ", with an empty network" : "");
+        return line(Style.CODE, isArbitrary ? text.replaceFirst("start", caption) : text);
+    }
+
+    private Line line(Style style, String text) {
+        return register(ReportLine.of(style, text));
+    }
+
+    private Line register(ReportLine line) {
+        var reworded = ControlWording.of(line);
+        allLines.add(reworded);
+        return new Line(reworded.style(), reworded.text(), allLines.size() - 1);
+    }
+
+    private ProofTask.Output build(
+            ReportDocument summary, UnaryOperator<ClaimEvidence> addEvidence) {
+        var verdict = summary.conclusion().getFirst();
+        var result =
+                new ProofResult(
+                        task.method(),
+                        task.inputs(),
+                        new Sentence(
+                                verdict.severity(),
+                                verdict.openingWords(),
+                                ControlWording.of(verdict.text())),
+                        Values.concat(linesOf(summary), reportLines),
+                        ImmutableMap.copyOf(claims),
+                        List.copyOf(suggestionsByBody.values()),
+                        suggestionWarning,
+                        unsupportedLocation,
+                        task.subject().commandLine());
+        return new ProofTask.Output(result, List.copyOf(allLines), addEvidence);
+    }
+}

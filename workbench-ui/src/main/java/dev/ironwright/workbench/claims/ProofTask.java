@@ -1,0 +1,114 @@
+package dev.ironwright.workbench.claims;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.induct.InductionCheck;
+import dev.ironwright.invariants.internal.induct.InferenceCheck;
+import dev.ironwright.invariants.internal.induct.LemmaInserter;
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.workbench.run.ConfiguredModel;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// One run of a [ProofMethod].
+///
+/// @param subject the model; a proof uses its bounds only to display traces
+/// @param request the claims and the time limit, and the other options of a proof
+public record ProofTask(
+        ProofMethod method, ConfiguredModel subject, ProofRequest request, ResultInputs inputs) {
+
+    /// A result with the parts that cannot be stored.
+    ///
+    /// @param lines the result's lines with their traces, by [ProofResult.Line#index]
+    /// @param addEvidence adds the proofs and violations that were found
+    public record Output(
+            ProofResult result, List<ReportLine> lines, UnaryOperator<ClaimEvidence> addEvidence) {}
+
+    /// Blocks until the result is known.
+    public Output run(Control control, Consumer<String> progress) {
+        var builder = new ProofResultBuilder(this);
+        var names = request.propertyNames();
+        var plan =
+                subject.searchPlan()
+                        .withMaxStates(
+                                Math.min(
+                                        subject.searchPlan().maxStates(),
+                                        InductionCheck.DEFAULT_MAX_STATES))
+                        .withMaxTime(request.timeLimit());
+        return switch (method) {
+            case CHECK_INDUCTION ->
+                    builder.ofInduction(
+                            new InductionCheck(subject.instance(), names, List.of(), plan)
+                                    .run(control, progress));
+            case INFER_LEMMAS ->
+                    builder.ofInference(
+                            new InferenceCheck(
+                                            subject.loadedModel(), subject.instance(), names, plan)
+                                    .run(control, progress));
+            case PROVE -> builder.ofProofs(prove(control, progress));
+            case INFER_AND_PROVE -> builder.ofProofs(inferAndProve(control, progress));
+        };
+    }
+
+    /// A liveness claim that is false or unsupported may end a proof before the safety claims are
+    /// attempted. They then get a proof of their own.
+    private List<ProofDocument> prove(Control control, Consumer<String> progress) {
+        var model = subject.loadedModel();
+        var whole = new ProofAttempt(model, request).runAndReport(false, control, progress);
+        var report = whole.proofReport();
+        boolean mayConcernOnlyLiveness =
+                report.outcome() instanceof ProofOutcome.Unsupported
+                        || (report.outcome() instanceof ProofOutcome.Violated it
+                                && it.claimName().filter(this::isLiveness).isPresent());
+        if (!mayConcernOnlyLiveness
+                || !hasLiveness()
+                || safetyNames().isEmpty()
+                || report.findings().safetyProof().isPresent()) {
+            return List.of(whole);
+        }
+        var safety = new ProofAttempt(model, requestAfter(whole).withProperties(safetyNames()));
+        return List.of(safety.runAndReport(false, control, progress), whole);
+    }
+
+    /// Lemmas are inferred for the safety claims, and then also serve the liveness claims.
+    private List<ProofDocument> inferAndProve(Control control, Consumer<String> progress) {
+        assert !safetyNames().isEmpty();
+        var safety =
+                new ProofAttempt(subject.loadedModel(), request.withProperties(safetyNames()))
+                        .runAndReport(true, control, progress);
+        if (!hasLiveness() || !safety.proofReport().isProved()) {
+            return List.of(safety);
+        }
+        var model =
+                LemmaInserter.of(subject.loadedModel())
+                        .orElseThrow()
+                        .compileWithLemmas(subject.loadedModel(), safety.inferredLemmas());
+        var report = new ProofAttempt(model, requestAfter(safety)).run(control, progress);
+        return List.of(safety, new ProofDocument(report, model, safety.inference()));
+    }
+
+    private ProofRequest requestAfter(ProofDocument earlier) {
+        var remaining = request.timeLimit().minus(earlier.proofReport().statistics().elapsed());
+        return request.withTimeLimit(remaining.isPositive() ? remaining : Duration.ofMillis(1));
+    }
+
+    private boolean hasLiveness() {
+        return request.propertyNames().stream().anyMatch(this::isLiveness);
+    }
+
+    private boolean isLiveness(String claimName) {
+        return ClaimKind.of(subject.loadedModel().model(), claimName).isLiveness();
+    }
+
+    private List<String> safetyNames() {
+        return Values.filter(request.propertyNames(), it -> !isLiveness(it));
+    }
+}

@@ -1,0 +1,161 @@
+package dev.ironwright.workbench.claims;
+
+import atlantafx.base.theme.Styles;
+
+import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.Panes;
+
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.StringProperty;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+import org.kordamp.ikonli.feather.Feather;
+
+import java.util.List;
+
+/// The commands of the Claims page, and the options of proofs.
+final class ProofToolbar extends VBox {
+
+    private final ClaimsPageViewModel model;
+    private final ProofOptions options;
+    private final ClaimCommands commands;
+
+    ProofToolbar(ClaimsPageViewModel model, ClaimCommands commands, Button... searchButtons) {
+        this.model = model;
+        this.commands = commands;
+        options = model.proof().options();
+        getStyleClass().add("proof-toolbar");
+        var proveButton = methodButton(ProofMethod.PROVE, Feather.AWARD, "prove-claims");
+        proveButton.getStyleClass().add(Styles.ACCENT);
+        var bounded = group(Panes.headingLabel("Within the bounds"));
+        bounded.getChildren().addAll(searchButtons);
+        bounded.getChildren()
+                .addAll(
+                        methodButton(
+                                ProofMethod.CHECK_INDUCTION, Feather.REPEAT, "decide-induction"),
+                        methodButton(ProofMethod.INFER_LEMMAS, Feather.ZAP, "infer-lemmas"));
+        var unbounded =
+                group(
+                        Panes.headingLabel("For all bounds"),
+                        proveButton,
+                        methodButton(ProofMethod.INFER_AND_PROVE, Feather.ZAP, "infer-and-prove"));
+        var cancelButton =
+                Buttons.labelledButton(
+                        Feather.SQUARE,
+                        "Cancel",
+                        "Stop the check or proof",
+                        () -> {
+                            model.cancel();
+                            model.proof().cancel();
+                        });
+        cancelButton.setId("cancel-proof");
+        cancelButton.disableProperty().bind(model.proof().isBusy().or(model.isBusy()).not());
+        var exportButton =
+                Buttons.labelledButton(
+                        Feather.DOWNLOAD,
+                        "Export page",
+                        "Save the model, its results and the proof as one HTML page",
+                        commands.exportPage());
+        exportButton.setId("export-proof");
+        getChildren()
+                .addAll(
+                        new FlowPane(20, 6, unbounded, bounded, group(cancelButton, exportButton)),
+                        createOptions());
+    }
+
+    private Button methodButton(ProofMethod method, Feather icon, String id) {
+        var button =
+                Buttons.labelledButton(
+                        icon,
+                        method.label(),
+                        method.helpText(),
+                        () -> {
+                            // Otherwise the focus would move to another command when this one is
+                            // disabled.
+                            Panes.keepFocusWithin(this);
+                            commands.startProof().accept(method);
+                        });
+        button.setId(id);
+        button.disableProperty().bind(model.proof().isBusy().or(Bindings.not(commands.canStart())));
+        return button;
+    }
+
+    private FlowPane createOptions() {
+        var assumeBox = new CheckBox("Assume the other invariants");
+        assumeBox.setId("assume-lemmas");
+        Buttons.setHelpText(
+                assumeBox, "Attempt only the selected claims. The result is not a proof.");
+        assumeBox.selectedProperty().bindBidirectional(options.assumesLemmasProperty());
+        var pane =
+                new FlowPane(
+                        20,
+                        6,
+                        textField(
+                                "Time limit",
+                                options.timeLimitProperty(),
+                                "60s, 5m",
+                                "proof-time-limit",
+                                5),
+                        textField(
+                                "Fixed bounds",
+                                options.fixedBoundsProperty(),
+                                "none, or NAME=VALUE",
+                                "proof-fixed-bounds",
+                                13),
+                        assumeBox);
+        int fixedCount = pane.getChildren().size();
+        model.allRowsProperty().subscribe(_ -> showMaximums(pane, fixedCount));
+        model.inputsProperty().subscribe(_ -> showMaximums(pane, fixedCount));
+        model.proof().resultProperty().subscribe(_ -> showMaximums(pane, fixedCount));
+        return pane;
+    }
+
+    private void showMaximums(FlowPane pane, int firstIndex) {
+        pane.getChildren().remove(firstIndex, pane.getChildren().size());
+        var assumed = options.assumedMaximums();
+        for (var bound :
+                model.currentModel()
+                        .map(it -> ProofAttempt.boundsWithMaximum(it.model()))
+                        .orElse(List.of())) {
+            var checkBox = new CheckBox("Assume " + bound.name() + " ≤ " + bound.max());
+            checkBox.setMnemonicParsing(false);
+            checkBox.setId("keep-maximum-" + bound.name());
+            checkBox.setSelected(assumed.contains(bound.name()));
+            checkBox.setOnAction(_ -> {
+                if (checkBox.isSelected()) {
+                    assumed.add(bound.name());
+                } else {
+                    assumed.remove(bound.name());
+                }
+            });
+            pane.getChildren().add(checkBox);
+        }
+    }
+
+    private static HBox textField(
+            String name, StringProperty text, String prompt, String id, int columnCount) {
+        var field = new TextField();
+        field.setId(id);
+        field.setPromptText(prompt);
+        field.setPrefColumnCount(columnCount);
+        field.textProperty().bindBidirectional(text);
+        var label = new Label(name);
+        label.setLabelFor(field);
+        return group(label, field);
+    }
+
+    private static HBox group(Node... nodes) {
+        var box = new HBox(6, nodes);
+        box.setAlignment(Pos.CENTER_LEFT);
+        return box;
+    }
+}
