@@ -1,16 +1,19 @@
 package dev.ironwright.invariants.report.explain;
 
-import com.google.common.collect.Lists;
 import com.google.common.collect.HashMultiset;
-import java.util.Map;
-import java.util.Comparator;
-import java.util.Set;
-import java.util.Collection;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import java.util.Collections;
+import com.google.common.collect.Lists;
+
 import dev.ironwright.protocols.Part;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
 /// Reduces a tree of evaluations to one execution of each loop body, lambda and repeated call.
 ///
 /// @param result what the recorded code returned; for a conjunction, its first false part
@@ -52,11 +55,13 @@ record DecidingPath(Object result) {
     }
 
     private void omitOtherParts(Evaluation parent) {
-        var otherParts = parent.children.stream()
-                .filter(it -> it.site.kind() == Site.Kind.PART && !result.equals(it.result))
-                .map(it -> it.site)
-                .toList();
-        parent.children.removeIf(child -> otherParts.stream().anyMatch(it -> it.contains(child.site)));
+        var otherParts =
+                parent.children.stream()
+                        .filter(it -> it.site.kind() == Site.Kind.PART && !result.equals(it.result))
+                        .map(it -> it.site)
+                        .toList();
+        parent.children.removeIf(
+                child -> otherParts.stream().anyMatch(it -> it.contains(child.site)));
     }
 
     private Evaluation choose(List<Evaluation> executions) {
@@ -66,35 +71,44 @@ record DecidingPath(Object result) {
         }
         if (result instanceof Part) {
             for (var execution : executions) {
-                if (execution.subtree(_ -> true).stream().anyMatch(it -> result.equals(it.result))) {
+                if (execution.subtree(_ -> true).stream()
+                        .anyMatch(it -> result.equals(it.result))) {
                     return execution;
                 }
             }
         }
         if (last.result == null) {
-            boolean exitsLoop = last.site.kind() == Site.Kind.ITERATION && count(last, Site.Kind.EXIT) > 0;
+            boolean exitsLoop =
+                    last.site.kind() == Site.Kind.ITERATION && count(last, Site.Kind.EXIT) > 0;
             return exitsLoop ? last : mostDistinctive(executions);
         }
         var passed = executions.stream().filter(it -> it.returned(true)).toList();
-        boolean stopsAtFailure = passed.size() == executions.size() - 1 && !FILTERS.contains(last.site.label());
+        boolean stopsAtFailure =
+                passed.size() == executions.size() - 1 && !FILTERS.contains(last.site.label());
         return passed.isEmpty() || stopsAtFailure ? last : passed.getLast();
     }
 
     /// Prefers the most side effects, then the rarest results of conditions, then the latest.
     private static Evaluation mostDistinctive(List<Evaluation> executions) {
         var frequencies = HashMultiset.create(Lists.transform(executions, DecidingPath::decisions));
-        return Collections.max(executions.reversed(),
+        return Collections.max(
+                executions.reversed(),
                 Comparator.<Evaluation>comparingLong(it -> count(it, Site.Kind.EFFECT))
                         .thenComparingInt(it -> -frequencies.count(decisions(it))));
     }
 
     private static List<Boolean> decisions(Evaluation frame) {
-        return frame.children.stream().filter(it -> it.site.isCondition()).map(it -> it.returned(true)).toList();
+        return frame.children.stream()
+                .filter(it -> it.site.isCondition())
+                .map(it -> it.returned(true))
+                .toList();
     }
 
     /// Counts the statements of a kind that a frame ran itself, or in its loops.
     private static long count(Evaluation frame, Site.Kind kind) {
-        return frame.subtree(it -> !it.site.isFrame() || it.site.kind() == Site.Kind.ITERATION).stream()
+        return frame
+                .subtree(it -> !it.site.isFrame() || it.site.kind() == Site.Kind.ITERATION)
+                .stream()
                 .filter(it -> it.site.kind() == kind)
                 .count();
     }
@@ -106,6 +120,7 @@ record DecidingPath(Object result) {
             return position;
         }
         long alike = executions.stream().filter(it -> it.returned(value)).count();
-        return "%s; %s returned %s".formatted(position, alike == executions.size() ? "all" : alike, value);
+        return "%s; %s returned %s"
+                .formatted(position, alike == executions.size() ? "all" : alike, value);
     }
 }

@@ -1,10 +1,12 @@
 package dev.ironwright.invariants.report.explain;
 
 import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.List;
-import java.util.function.Predicate;
+
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
 /// One execution of a site. A method is a child of its caller, and a lambda of the frame that
 /// created it, wherever it is called.
 final class Evaluation {

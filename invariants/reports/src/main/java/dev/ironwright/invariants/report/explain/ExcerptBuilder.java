@@ -1,24 +1,27 @@
 package dev.ironwright.invariants.report.explain;
 
-import java.util.Map;
-import java.util.Comparator;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import dev.ironwright.protocols.loader.Span;
-import java.util.stream.Stream;
-import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.regex.Pattern;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
-import java.util.regex.MatchResult;
-import dev.ironwright.invariants.report.explain.Explanation.Range;
-import dev.ironwright.invariants.report.explain.Explanation.Note;
-import dev.ironwright.invariants.report.explain.Explanation.Line;
+
 import dev.ironwright.invariants.report.explain.Explanation.Excerpt;
+import dev.ironwright.invariants.report.explain.Explanation.Line;
+import dev.ironwright.invariants.report.explain.Explanation.Note;
+import dev.ironwright.invariants.report.explain.Explanation.Range;
+import dev.ironwright.protocols.loader.Span;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /// Annotates the source of a method with the path and the values of one of its calls.
 final class ExcerptBuilder {
     private static final Pattern LINE_BREAK = Pattern.compile("\r\n|\r|\n");
@@ -40,15 +43,21 @@ final class ExcerptBuilder {
         method = call.site;
         evaluations = call.withinMethod();
         lineTexts = method.file().lines();
-        var lineEnds = LINE_BREAK.matcher(method.file().text()).results().mapToInt(MatchResult::end);
+        var lineEnds =
+                LINE_BREAK.matcher(method.file().text()).results().mapToInt(MatchResult::end);
         lineStarts = IntStream.concat(IntStream.of(0), lineEnds).toArray();
         markPath();
-        evaluations.stream().filter(it -> method.contains(it.site)).sorted(Comparator.comparingInt(it -> it.order)).forEach(this::addNotes);
+        evaluations.stream()
+                .filter(it -> method.contains(it.site))
+                .sorted(Comparator.comparingInt(it -> it.order))
+                .forEach(this::addNotes);
     }
 
     /// Returns the method alone.
     Excerpt build() {
-        return excerpt(method.label(), IntStream.rangeClosed(lineAt(method.start()), lineAt(method.end())));
+        return excerpt(
+                method.label(),
+                IntStream.rangeClosed(lineAt(method.start()), lineAt(method.end())));
     }
 
     /// Returns the method within its record, without the record's other methods. Returns the
@@ -56,16 +65,28 @@ final class ExcerptBuilder {
     Excerpt buildWithin(String name, Span declaration) {
         int first = lineAt(method.start());
         int last = lineAt(method.end());
-        if (!declaration.file().equals(method.file()) || first < declaration.firstLine() || last > declaration.lastLine()) {
+        if (!declaration.file().equals(method.file())
+                || first < declaration.firstLine()
+                || last > declaration.lastLine()) {
             return build();
         }
-        int firstMethodLine = allSites.stream()
-                .filter(it -> it.kind() == Site.Kind.METHOD && it.file().equals(method.file()))
-                .mapToInt(it -> lineAt(it.start()))
-                .filter(line -> line >= declaration.firstLine())
-                .min().orElse(first);
-        IntPredicate isShown = line -> line < firstMethodLine || line >= first && line <= last || line == declaration.lastLine();
-        return excerpt(name, IntStream.rangeClosed(declaration.firstLine(), declaration.lastLine()).filter(isShown));
+        int firstMethodLine =
+                allSites.stream()
+                        .filter(it ->
+                                it.kind() == Site.Kind.METHOD && it.file().equals(method.file()))
+                        .mapToInt(it -> lineAt(it.start()))
+                        .filter(line -> line >= declaration.firstLine())
+                        .min()
+                        .orElse(first);
+        IntPredicate isShown =
+                line ->
+                        line < firstMethodLine
+                                || line >= first && line <= last
+                                || line == declaration.lastLine();
+        return excerpt(
+                name,
+                IntStream.rangeClosed(declaration.firstLine(), declaration.lastLine())
+                        .filter(isShown));
     }
 
     private Excerpt excerpt(String name, IntStream lineNumbers) {
@@ -96,8 +117,12 @@ final class ExcerptBuilder {
             int end = columns.nextClearBit(start);
             var code = text.substring(start, end);
             // Punctuation and comments between skipped parts do not count as executed.
-            if (code.chars().anyMatch(Character::isLetterOrDigit) && !code.strip().startsWith("//")) {
-                ranges.add(new Range(end - code.stripLeading().length(), start + code.stripTrailing().length()));
+            if (code.chars().anyMatch(Character::isLetterOrDigit)
+                    && !code.strip().startsWith("//")) {
+                ranges.add(
+                        new Range(
+                                end - code.stripLeading().length(),
+                                start + code.stripTrailing().length()));
             }
             start = columns.nextSetBit(end);
         }
@@ -110,10 +135,14 @@ final class ExcerptBuilder {
         if (site.isFrame()) {
             addVariables(evaluation);
         } else if (site.isCondition() && evaluation.result != null) {
-            var operands = evaluation.children.stream().filter(it -> it.site.kind() == Site.Kind.OPERAND).flatMap(it -> it.values.stream());
+            var operands =
+                    evaluation.children.stream()
+                            .filter(it -> it.site.kind() == Site.Kind.OPERAND)
+                            .flatMap(it -> it.values.stream());
             notes.add(new Note(site.label(), evaluation.result.toString(), true, join(operands)));
         } else if (site.kind() == Site.Kind.VALUE) {
-            evaluation.values.stream().filter(it -> !isShownByCondition(it))
+            evaluation.values.stream()
+                    .filter(it -> !isShownByCondition(it))
                     .forEach(it -> notes.add(new Note(it.getKey(), it.getValue(), false, "")));
         }
     }
@@ -124,7 +153,11 @@ final class ExcerptBuilder {
             return;
         }
         var variables = join(frame.values.stream().filter(it -> !isMethod || isInformative(it)));
-        int line = lineAt(isMethod ? method.file().text().indexOf('{', method.start()) : frame.site.start());
+        int line =
+                lineAt(
+                        isMethod
+                                ? method.file().text().indexOf('{', method.start())
+                                : frame.site.start());
         if (!variables.isEmpty()) {
             notesByLine.put(line, new Note("", variables, false, frame.repetition));
         } else if (!frame.repetition.isEmpty()) {
@@ -137,12 +170,18 @@ final class ExcerptBuilder {
     }
 
     private boolean isShownByCondition(Map.Entry<String, String> variable) {
-        return evaluations.stream().anyMatch(it -> it.site.isCondition()
-                ? variable.equals(Map.entry(it.site.label(), String.valueOf(it.result)))
-                : it.site.kind() == Site.Kind.OPERAND && it.values.contains(variable));
+        return evaluations.stream()
+                .anyMatch(it ->
+                        it.site.isCondition()
+                                ? variable.equals(
+                                        Map.entry(it.site.label(), String.valueOf(it.result)))
+                                : it.site.kind() == Site.Kind.OPERAND
+                                        && it.values.contains(variable));
     }
 
     private static String join(Stream<Map.Entry<String, String>> values) {
-        return values.map(it -> it.getKey() + " = " + it.getValue()).distinct().collect(Collectors.joining(", "));
+        return values.map(it -> it.getKey() + " = " + it.getValue())
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 }

@@ -1,40 +1,44 @@
 package dev.ironwright.invariants.report.explain;
 
-import dev.ironwright.protocols.Constraint;
-import dev.ironwright.protocols.history.Linearizable;
-import dev.ironwright.invariants.claims.FailingBinding;
-import dev.ironwright.protocols.Action;
-import dev.ironwright.protocols.Final;
+import com.google.common.base.Throwables;
+
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.claims.FailingBinding;
+import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.Final;
+import dev.ironwright.protocols.InParts;
+import dev.ironwright.protocols.Invariant;
+import dev.ironwright.protocols.Part;
+import dev.ironwright.protocols.Reachable;
+import dev.ironwright.protocols.Refinement;
+import dev.ironwright.protocols.StepConstraint;
+import dev.ironwright.protocols.StepInvariant;
+import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.Witnessed;
+import dev.ironwright.protocols.history.Linearizable;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.Instance;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import dev.ironwright.protocols.Refinement;
-import org.jspecify.annotations.Nullable;
-import dev.ironwright.protocols.loader.Sources;
-import java.util.concurrent.TimeUnit;
-import dev.ironwright.protocols.Invariant;
-import dev.ironwright.explorer.tables.StateVectorCodec;
-import dev.ironwright.protocols.StepConstraint;
-import java.util.Optional;
 import java.util.concurrent.Future;
-import dev.ironwright.protocols.Temporal;
-import dev.ironwright.invariants.claims.monitor.ClaimMonitor;
-import dev.ironwright.protocols.InParts;
-import dev.ironwright.protocols.Witnessed;
-import dev.ironwright.protocols.Claim;
-import dev.ironwright.explorer.Trace;
-import com.google.common.base.Throwables;
-import dev.ironwright.protocols.model.Instance;
-import dev.ironwright.protocols.loader.Loaded;
-import java.util.function.Consumer;
-import java.util.List;
-import dev.ironwright.protocols.Reachable;
-import dev.ironwright.protocols.StepInvariant;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.FutureTask;
-import java.time.Duration;
-import dev.ironwright.protocols.Part;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
 /// Explains the steps and claims of a model's traces. The search never runs any of this code.
 ///
 /// There is an explanation only if the instrumented copy has the same outcome as the real
@@ -54,7 +58,8 @@ public final class Explainer {
     public Explainer(Loaded loaded, Consumer<Throwable> failureListener) {
         this.failureListener = failureListener;
         sources = loaded.sources();
-        compilation = new FutureTask<>(() -> new ProbedModel(loaded.model(), loaded.sources().files()));
+        compilation =
+                new FutureTask<>(() -> new ProbedModel(loaded.model(), loaded.sources().files()));
     }
 
     /// Returns an explainer at once. Keep it for all requests about the model.
@@ -63,7 +68,8 @@ public final class Explainer {
     }
 
     /// Explains an action's step. Steps of the environment have no explanation.
-    public Optional<Explanation> explainStep(Instance instance, GlobalState before, Trace.Transition transition) {
+    public Optional<Explanation> explainStep(
+            Instance instance, GlobalState before, Trace.Transition transition) {
         return attempt(() -> {
             var inputs = StepInputs.of(instance, before, transition);
             return inputs.isEmpty() ? Optional.empty() : explain(inputs.get());
@@ -81,7 +87,12 @@ public final class Explainer {
 
     private Optional<Explanation> explain(StepInputs real) throws Exception {
         var model = probedModel();
-        var copy = new StepInputs((Action<?>) model.copyIn(real.action()), model.copyIn(real.state()), model.copyIn(real.input()), model.adapt(real.local()));
+        var copy =
+                new StepInputs(
+                        (Action<?>) model.copyIn(real.action()),
+                        model.copyIn(real.state()),
+                        model.copyIn(real.input()),
+                        model.adapt(real.local()));
         var run = model.run(copy::evaluate);
         requireSameOutcome(real.evaluate(), model.copyOut(run.result()));
         return describe(model, run, real.action().getClass());
@@ -99,11 +110,13 @@ public final class Explainer {
 
     private static void requireSameOutcome(Object real, Object copy) {
         if (!real.equals(copy)) {
-            throw new IllegalStateException("the copy returns %s, but the model %s".formatted(copy, real));
+            throw new IllegalStateException(
+                    "the copy returns %s, but the model %s".formatted(copy, real));
         }
     }
 
-    private static Optional<FailingBinding> failingBinding(Instance instance, Trace trace, String claimName) {
+    private static Optional<FailingBinding> failingBinding(
+            Instance instance, Trace trace, String claimName) {
         var type = instance.model().claim(claimName);
         if (type.isEmpty() || type.get().is(Temporal.class)) {
             return Optional.empty();
@@ -120,7 +133,8 @@ public final class Explainer {
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static Object evaluate(Claim claim, List<?> candidates) {
         return switch (claim) {
-            case InParts it -> it.parts().stream().filter(part -> !part.holds()).findFirst().orElseThrow();
+            case InParts it ->
+                    it.parts().stream().filter(part -> !part.holds()).findFirst().orElseThrow();
             case Linearizable it -> it.history();
             case Refinement<?> it -> it.abstraction();
             case Invariant it -> it.holds();
@@ -130,7 +144,8 @@ public final class Explainer {
                 Optional<?> witness = it.witness(candidates);
                 yield List.of(witness, witness.isPresent() && it.accepts(witness.get()));
             }
-            case Constraint _, StepConstraint _, Final _, Temporal _ -> throw new IllegalArgumentException("not a safety claim or goal: " + claim);
+            case Constraint _, StepConstraint _, Final _, Temporal _ ->
+                    throw new IllegalArgumentException("not a safety claim or goal: " + claim);
         };
     }
 
@@ -139,7 +154,9 @@ public final class Explainer {
     }
 
     private Optional<Explanation> describe(ProbedModel model, ProbedModel.Run run, Class<?> type) {
-        return sources.locate(type).filter(_ -> !run.calls().isEmpty()).map(span -> model.describe(run, type.getSimpleName(), span));
+        return sources.locate(type)
+                .filter(_ -> !run.calls().isEmpty())
+                .map(span -> model.describe(run, type.getSimpleName(), span));
     }
 
     private ProbedModel probedModel() throws ExecutionException, InterruptedException {
@@ -153,7 +170,9 @@ public final class Explainer {
         if (overdue != null && !overdue.isDone()) {
             return Optional.empty();
         }
-        var task = new FutureTask<Optional<Explanation>>(() -> sources.files().isEmpty() ? Optional.empty() : work.call());
+        var task =
+                new FutureTask<Optional<Explanation>>(
+                        () -> sources.files().isEmpty() ? Optional.empty() : work.call());
         Thread.ofPlatform().daemon().name("explainer").start(task);
         try {
             return task.get(TIME_LIMIT.toMillis(), TimeUnit.MILLISECONDS);

@@ -1,12 +1,15 @@
 package dev.ironwright.invariants.report.explain;
 
-import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.Span;
+
 import java.util.List;
 import java.util.stream.IntStream;
+
 /// The code that a step or a claim ran, with the path taken and the values of its conditions.
 ///
 /// @param excerpts the action or claim, followed by the helper methods in the order of calls
+
 public record Explanation(List<Excerpt> excerpts) {
 
     /// One call of a method.
@@ -14,7 +17,11 @@ public record Explanation(List<Excerpt> excerpts) {
 
         /// Returns the number of leading whitespace characters that all lines share.
         public int indentation() {
-            return lines.stream().filter(line -> !line.text().isBlank()).mapToInt(Line::indentation).min().orElse(0);
+            return lines.stream()
+                    .filter(line -> !line.text().isBlank())
+                    .mapToInt(Line::indentation)
+                    .min()
+                    .orElse(0);
         }
     }
 
@@ -59,14 +66,19 @@ public record Explanation(List<Excerpt> excerpts) {
     /// Returns code without a path or values, to show when there is no explanation.
     public static Explanation plain(String name, Span span) {
         var texts = span.file().lines();
-        var lines = IntStream.rangeClosed(span.firstLine(), Math.min(span.lastLine(), texts.size()))
-                .mapToObj(number -> new Line(number, texts.get(number - 1), List.of(), List.of()))
-                .toList();
+        var lines =
+                IntStream.rangeClosed(span.firstLine(), Math.min(span.lastLine(), texts.size()))
+                        .mapToObj(number ->
+                                new Line(number, texts.get(number - 1), List.of(), List.of()))
+                        .toList();
         return new Explanation(List.of(new Excerpt(name, span.file(), lines)));
     }
 
     /// Returns all notes, in the order of their lines.
     public List<Note> notes() {
-        return excerpts.stream().flatMap(excerpt -> excerpt.lines().stream()).flatMap(line -> line.notes().stream()).toList();
+        return excerpts.stream()
+                .flatMap(excerpt -> excerpt.lines().stream())
+                .flatMap(line -> line.notes().stream())
+                .toList();
     }
 }

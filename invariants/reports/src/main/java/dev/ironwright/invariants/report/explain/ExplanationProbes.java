@@ -1,8 +1,10 @@
 package dev.ironwright.invariants.report.explain;
 
 import org.jspecify.annotations.Nullable;
+
 /// The methods that an instrumented model calls. Outside a recording they have no effect.
 /// A *handle* identifies an evaluation that has begun.
+
 public final class ExplanationProbes {
     static final ScopedValue<Recording> RECORDING = ScopedValue.newInstance();
 
@@ -18,7 +20,8 @@ public final class ExplanationProbes {
     }
 
     /// Begins a method, lambda or iteration, and returns its handle.
-    public static @Nullable Object enter(int site, @Nullable Object creator, @Nullable Object... variables) {
+    public static @Nullable Object enter(
+            int site, @Nullable Object creator, @Nullable Object... variables) {
         return isRecording() ? RECORDING.get().begin(site, creator, variables) : null;
     }
 

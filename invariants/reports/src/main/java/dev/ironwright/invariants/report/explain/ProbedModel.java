@@ -1,28 +1,33 @@
 package dev.ironwright.invariants.report.explain;
 
-import java.util.LinkedHashSet;
-import dev.ironwright.protocols.model.Model;
-import dev.ironwright.protocols.loader.ResolvedSources;
-import java.util.ArrayList;
-import java.util.concurrent.ExecutionException;
-import dev.ironwright.protocols.loader.Span;
 import com.google.common.cache.Cache;
-import java.util.stream.Collectors;
-import dev.ironwright.protocols.HostId;
-import com.sun.source.util.TreePath;
-import java.util.function.Supplier;
-import dev.ironwright.protocols.loader.Loader;
-import java.util.Comparator;
-import java.util.Set;
-import java.util.Map;
-import dev.ironwright.protocols.loader.internal.instrument.ObjectCopier;
-import dev.ironwright.protocols.loader.SourceFile;
 import com.google.common.cache.CacheBuilder;
-import dev.ironwright.protocols.loader.MemoryCompiler;
-import java.util.List;
+import com.sun.source.util.TreePath;
+
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.MemoryCompiler;
+import dev.ironwright.protocols.loader.ResolvedSources;
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.loader.internal.instrument.ModelClassLoader;
+import dev.ironwright.protocols.loader.internal.instrument.ObjectCopier;
 import dev.ironwright.protocols.loader.internal.source.ClassPath;
+import dev.ironwright.protocols.model.Model;
+
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
 /// A second copy of a model's classes, compiled with probes and rewritten like the original.
 final class ProbedModel {
     private static final int MAX_EXCERPTS = 10;
@@ -30,7 +35,8 @@ final class ProbedModel {
     private record Compiled(List<Site> sites, Map<String, byte[]> classes) {}
 
     /// The same sources are often loaded again, for example to check other bounds.
-    private static final Cache<List<SourceFile>, Compiled> COMPILED = CacheBuilder.newBuilder().maximumSize(16).softValues().build();
+    private static final Cache<List<SourceFile>, Compiled> COMPILED =
+            CacheBuilder.newBuilder().maximumSize(16).softValues().build();
 
     /// The result of model code, and the calls that explain it.
     record Run(Object result, List<Evaluation> calls) {}
@@ -39,26 +45,60 @@ final class ProbedModel {
     private final ClassLoader originalLoader;
     private final ClassLoader probedLoader;
 
-    ProbedModel(Model model, List<SourceFile> files) throws ExecutionException {
+    /// The copy's constant for each of the model's, because `==` tells them from equal values.
+    private final IdentityHashMap<Object, Object> constants = new IdentityHashMap<>();
+
+    ProbedModel(Model model, List<SourceFile> files)
+            throws ExecutionException, ReflectiveOperationException {
         var libraries = Loader.classPath(model);
         // A user's library may have been rebuilt.
-        var compiled = libraries.isEmpty() ? COMPILED.get(files, () -> compile(model, files)) : compile(model, files);
+        var compiled =
+                libraries.isEmpty()
+                        ? COMPILED.get(files, () -> compile(model, files))
+                        : compile(model, files);
         sites = compiled.sites();
         originalLoader = model.type().getClassLoader();
-        probedLoader = Loader.withOptimizations(false, () -> new ModelClassLoader(compiled.classes(), _ -> true, libraries));
+        probedLoader =
+                Loader.withOptimizations(
+                        false,
+                        () -> new ModelClassLoader(compiled.classes(), _ -> true, libraries));
+        for (var className : compiled.classes().keySet()) {
+            pairConstants(className);
+        }
+    }
+
+    private void pairConstants(String className) throws ReflectiveOperationException {
+        for (var field : probedLoader.loadClass(className).getDeclaredFields()) {
+            boolean isConstant = Modifier.isStatic(field.getModifiers()) && !field.isSynthetic();
+            if (isConstant && !field.getType().isPrimitive() && !field.isEnumConstant()) {
+                var original =
+                        originalLoader.loadClass(className).getDeclaredField(field.getName());
+                field.setAccessible(true);
+                original.setAccessible(true);
+                constants.put(original.get(null), field.get(null));
+            }
+        }
     }
 
     private static Compiled compile(Model model, List<SourceFile> files) {
         var sites = new ArrayList<Site>();
-        var probedFiles = ResolvedSources.read(model, files, resolved -> insertProbes(resolved, sites));
+        var probedFiles =
+                ResolvedSources.read(model, files, resolved -> insertProbes(resolved, sites));
         var classPath = new ArrayList<>(ClassPath.modelLibraries());
         classPath.addAll(Loader.classPath(model));
         ClassPath.codeLocationOf(model.type()).ifPresent(classPath::add);
         ClassPath.codeLocationOf(ExplanationProbes.class).ifPresent(classPath::add);
-        var compiler = new MemoryCompiler(List.of("-proc:none", "-g", "-nowarn"), classPath, MemoryCompiler.Names.ANY);
+        var compiler =
+                new MemoryCompiler(
+                        List.of("-proc:none", "-g", "-nowarn"),
+                        classPath,
+                        MemoryCompiler.Names.ANY);
         var result = compiler.compile(probedFiles);
         if (!result.succeeded()) {
-            throw new IllegalStateException("the model does not compile with probes: " + result.messages() + result.output());
+            throw new IllegalStateException(
+                    "the model does not compile with probes: "
+                            + result.messages()
+                            + result.output());
         }
         return new Compiled(List.copyOf(sites), result.classes());
     }
@@ -66,20 +106,27 @@ final class ProbedModel {
     private static List<SourceFile> insertProbes(ResolvedSources resolved, List<Site> sites) {
         var expressions = new Expressions(resolved.trees(), resolved.task().getElements());
         var probedFiles = new ArrayList<SourceFile>();
-        resolved.syntaxTreesByFile().forEach((source, unit) -> {
-            var file = new ProbedFile(source, unit, resolved.trees().getSourcePositions(), sites);
-            new ProbeInserter(file, expressions).scan(new TreePath(unit), null);
-            probedFiles.add(file.withProbes());
-        });
+        resolved.syntaxTreesByFile()
+                .forEach((source, unit) -> {
+                    var file =
+                            new ProbedFile(
+                                    source, unit, resolved.trees().getSourcePositions(), sites);
+                    new ProbeInserter(file, expressions).scan(new TreePath(unit), null);
+                    probedFiles.add(file.withProbes());
+                });
         return probedFiles;
     }
 
     Object copyIn(Object value) throws ReflectiveOperationException {
-        return new ObjectCopier(originalLoader, probedLoader).copyNonNull(value);
+        var copier = new ObjectCopier(originalLoader, probedLoader);
+        constants.forEach(copier::addCopy);
+        return copier.copyNonNull(value);
     }
 
     Object copyOut(Object value) throws ReflectiveOperationException {
-        return new ObjectCopier(probedLoader, originalLoader).copyNonNull(value);
+        var copier = new ObjectCopier(probedLoader, originalLoader);
+        constants.forEach((real, probed) -> copier.addCopy(probed, real));
+        return copier.copyNonNull(value);
     }
 
     /// Returns a host's context that accepts the copy's classes as roles.
@@ -124,7 +171,10 @@ final class ProbedModel {
     }
 
     private static Set<Integer> idsOf(Run run) {
-        return run.calls().stream().flatMap(it -> it.withinMethod().stream()).map(it -> it.id).collect(Collectors.toSet());
+        return run.calls().stream()
+                .flatMap(it -> it.withinMethod().stream())
+                .map(it -> it.id)
+                .collect(Collectors.toSet());
     }
 
     private Run record(Supplier<Object> code, Set<Integer> idsToFormat) {
@@ -151,7 +201,8 @@ final class ProbedModel {
     }
 
     private static boolean makesDecision(Evaluation call) {
-        return call.subtree(_ -> true).stream().anyMatch(it -> it.site.isCondition() || it.site.kind() == Site.Kind.VALUE);
+        return call.subtree(_ -> true).stream()
+                .anyMatch(it -> it.site.isCondition() || it.site.kind() == Site.Kind.VALUE);
     }
 
     /// @param declaration of the action or claim that was run
@@ -159,7 +210,8 @@ final class ProbedModel {
         var excerpts = new LinkedHashSet<Explanation.Excerpt>();
         for (var call : run.calls()) {
             var builder = new ExcerptBuilder(call, sites);
-            excerpts.add(excerpts.isEmpty() ? builder.buildWithin(name, declaration) : builder.build());
+            excerpts.add(
+                    excerpts.isEmpty() ? builder.buildWithin(name, declaration) : builder.build());
         }
         return new Explanation(List.copyOf(excerpts));
     }

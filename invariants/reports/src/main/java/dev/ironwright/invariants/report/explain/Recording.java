@@ -1,30 +1,35 @@
 package dev.ironwright.invariants.report.explain;
 
-import java.util.OptionalLong;
-import java.util.Map;
-import java.util.Set;
-import java.util.Collection;
-import java.util.Arrays;
-import dev.ironwright.protocols.Message;
-import java.util.ArrayList;
 import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.protocols.Inbox;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Part;
 import dev.ironwright.protocols.internal.shape.ValueShape;
 import dev.ironwright.protocols.loader.SourceFile;
+
 import org.jspecify.annotations.Nullable;
-import dev.ironwright.protocols.Outcome;
-import dev.ironwright.protocols.Inbox;
+
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
-import dev.ironwright.protocols.Local;
+import java.util.Map;
 import java.util.OptionalInt;
-import dev.ironwright.protocols.Part;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
+
 /// Builds the tree of evaluations from the calls of the probes.
+
 final class Recording {
     private static final int MAX_EVALUATIONS = 300_000;
     private static final int MAX_VALUE_LENGTH = 160;
-    private static final Site ROOT = new Site(Site.Kind.BRANCH, new SourceFile("", ""), 0, 0, "", List.of());
+    private static final Site ROOT =
+            new Site(Site.Kind.BRANCH, new SourceFile("", ""), 0, 0, "", List.of());
 
     private final List<Site> sites;
     private final Set<Integer> idsToFormat;
@@ -90,10 +95,11 @@ final class Recording {
 
     /// Changes the result of the `instanceof` test that has just ended to true.
     void match(int site) {
-        var test = open.getLast().children.reversed().stream()
-                .filter(it -> it.site.equals(sites.get(site)))
-                .findFirst()
-                .orElseThrow();
+        var test =
+                open.getLast().children.reversed().stream()
+                        .filter(it -> it.site.equals(sites.get(site)))
+                        .findFirst()
+                        .orElseThrow();
         test.result = true;
     }
 
@@ -120,7 +126,8 @@ final class Recording {
             case null -> "null";
             case Inbox<?> inbox -> ValueText.of(inbox.packets());
             case Map.Entry<?, ?> entry -> format(entry.getKey()) + ": " + format(entry.getValue());
-            case Collection<?> view when ValueShape.of(view) == ValueShape.ATOM -> ValueText.of(new ArrayList<>(view));
+            case Collection<?> view when ValueShape.of(view) == ValueShape.ATOM ->
+                    ValueText.of(new ArrayList<>(view));
             case Record record when isAlternative(record) -> ValueText.formatAsCall(record);
             default -> ValueText.of(value);
         };
@@ -128,7 +135,8 @@ final class Recording {
 
     /// Returns true if the record's class matters as much as its fields do.
     private static boolean isAlternative(Record record) {
-        return record instanceof Message || Arrays.stream(record.getClass().getInterfaces()).anyMatch(Class::isSealed);
+        return record instanceof Message
+                || Arrays.stream(record.getClass().getInterfaces()).anyMatch(Class::isSealed);
     }
 
     /// Returns false for functions, streams and other objects that have no useful text.
@@ -136,7 +144,15 @@ final class Recording {
         return switch (value) {
             case null -> true;
             case Part _, Outcome<?> _, Local _ -> false;
-            case Number _, Boolean _, Character _, String _, Enum<?> _, Map.Entry<?, ?> _, OptionalInt _, OptionalLong _ -> true;
+            case Number _,
+                    Boolean _,
+                    Character _,
+                    String _,
+                    Enum<?> _,
+                    Map.Entry<?, ?> _,
+                    OptionalInt _,
+                    OptionalLong _ ->
+                    true;
             case Collection<?> elements -> elements.stream().limit(1).allMatch(Recording::isData);
             default -> ValueShape.of(value) != ValueShape.ATOM;
         };

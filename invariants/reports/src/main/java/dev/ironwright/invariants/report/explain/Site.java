@@ -1,11 +1,14 @@
 package dev.ironwright.invariants.report.explain;
 
 import dev.ironwright.protocols.loader.SourceFile;
+
 import java.util.List;
+
 /// A range of characters in a source file that has a probe.
 ///
 /// @param label an expression's text, a method's name, or that of the method taking a lambda
 /// @param variables the parameters or loop variables whose values the probe receives
+
 record Site(Kind kind, SourceFile file, int start, int end, String label, List<String> variables) {
 
     enum Kind {

@@ -1,34 +1,36 @@
 package dev.ironwright.invariants.report.explain;
 
-import dev.ironwright.protocols.Receive;
-import dev.ironwright.protocols.PairAction;
-import java.util.Set;
-import java.util.Optional;
-import dev.ironwright.protocols.Packet;
-import dev.ironwright.protocols.Message;
-import dev.ironwright.protocols.Action;
-import dev.ironwright.protocols.Hosts;
-import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.explorer.tables.Tables;
-import java.util.stream.Stream;
-import dev.ironwright.invariants.report.Inboxes;
-import dev.ironwright.protocols.model.ActionType;
-import dev.ironwright.protocols.Outcome;
-import dev.ironwright.explorer.steps.HostlessContext;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.protocols.Inbox;
-import dev.ironwright.protocols.HostSharedAction;
-import dev.ironwright.protocols.HostId;
+import dev.ironwright.explorer.steps.HostlessContext;
 import dev.ironwright.explorer.tables.InboxReader;
+import dev.ironwright.explorer.tables.StateVectorCodec;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.report.Inboxes;
+import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.HostSharedAction;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Inbox;
+import dev.ironwright.protocols.Local;
+import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Outcome;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.PairAction;
+import dev.ironwright.protocols.ReadInbox;
+import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.StepRunner;
+
 import java.util.HashMap;
-import dev.ironwright.protocols.At;
 import java.util.List;
-import dev.ironwright.protocols.Local;
-import dev.ironwright.explorer.tables.StateVectorCodec;
-import dev.ironwright.explorer.Step;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /// The arguments with which an action produced a transition. A trace records only some of them.
 ///
 /// @param input a packet, an inbox, other hosts or the shared variables; unused by some actions
@@ -39,10 +41,14 @@ record StepInputs(Action<?> action, Object state, Object input, Local local) {
     }
 
     /// Returns arguments for which the real action produces the transition, if it finds any.
-    static Optional<StepInputs> of(Instance instance, GlobalState before, Trace.Transition transition) {
-        var matching = candidates(instance, before, transition.step())
-                .filter(it -> it.moves().stream().anyMatch(move -> it.produces(move, before, transition)))
-                .toList();
+    static Optional<StepInputs> of(
+            Instance instance, GlobalState before, Trace.Transition transition) {
+        var matching =
+                candidates(instance, before, transition.step())
+                        .filter(it ->
+                                it.moves().stream()
+                                        .anyMatch(move -> it.produces(move, before, transition)))
+                        .toList();
         // Any matching partner explains the step, unless a fault may have excluded it.
         boolean isAmbiguous = matching.size() > 1 && before.environment().isPresent();
         return isAmbiguous ? Optional.empty() : matching.stream().findFirst();
@@ -52,21 +58,32 @@ record StepInputs(Action<?> action, Object state, Object input, Local local) {
     private static Stream<StepInputs> candidates(Instance instance, GlobalState before, Step step) {
         if (step instanceof Step.Shared(var action)) {
             var hosts = new Hosts(otherHosts(instance, before, action).toList());
-            return Stream.of(new StepInputs(action, before.shared().orElseThrow(), hosts, new HostlessContext(instance)));
+            return Stream.of(
+                    new StepInputs(
+                            action,
+                            before.shared().orElseThrow(),
+                            hosts,
+                            new HostlessContext(instance)));
         }
         if (!(step instanceof Step.Taken taken)) {
             return Stream.empty();
         }
         int host = instance.indexOf(taken.host());
         var state = before.hosts().get(host).state();
-        var action = typeOf(instance, taken.action()).withShared(taken.action(), before.shared().orElse(null));
-        Stream<?> inputs = switch (action) {
-            case Receive<?, ?> _ -> taken.received().stream();
-            case ReadInbox<?, ?> _ -> Stream.of(new Inbox(taken.host(), inbox(instance, before, taken)));
-            case PairAction<?, ?> _ -> otherHosts(instance, before, action).filter(it -> !it.id().equals(taken.host()));
-            case HostSharedAction<?, ?> _ -> before.shared().stream();
-            default -> Stream.of(state);
-        };
+        var action =
+                typeOf(instance, taken.action())
+                        .withShared(taken.action(), before.shared().orElse(null));
+        Stream<?> inputs =
+                switch (action) {
+                    case Receive<?, ?> _ -> taken.received().stream();
+                    case ReadInbox<?, ?> _ ->
+                            Stream.of(new Inbox(taken.host(), inbox(instance, before, taken)));
+                    case PairAction<?, ?> _ ->
+                            otherHosts(instance, before, action)
+                                    .filter(it -> !it.id().equals(taken.host()));
+                    case HostSharedAction<?, ?> _ -> before.shared().stream();
+                    default -> Stream.of(state);
+                };
         return inputs.map(input -> new StepInputs(action, state, input, instance.local(host)));
     }
 
@@ -74,9 +91,11 @@ record StepInputs(Action<?> action, Object state, Object input, Local local) {
         return instance.model().action(action.getClass().getSimpleName()).orElseThrow();
     }
 
-    private static Stream<At<?>> otherHosts(Instance instance, GlobalState state, Action<?> action) {
+    private static Stream<At<?>> otherHosts(
+            Instance instance, GlobalState state, Action<?> action) {
         var role = typeOf(instance, action).other();
-        return state.hosts().stream().filter(host -> role.isPresent() && role.get().isInstance(host.state()));
+        return state.hosts().stream()
+                .filter(host -> role.isPresent() && role.get().isInstance(host.state()));
     }
 
     /// Returns the packets in the order in which the search passes them to the action.
@@ -98,7 +117,8 @@ record StepInputs(Action<?> action, Object state, Object input, Local local) {
         };
     }
 
-    private boolean produces(Outcome.Move<?> move, GlobalState before, Trace.Transition transition) {
+    private boolean produces(
+            Outcome.Move<?> move, GlobalState before, Trace.Transition transition) {
         var after = transition.after();
         if (!(transition.step() instanceof Step.Taken step)) {
             return after.shared().orElseThrow().equals(move.next());
@@ -111,7 +131,10 @@ record StepInputs(Action<?> action, Object state, Object input, Local local) {
         } else if (!move.shared().or(before::shared).equals(after.shared())) {
             return false;
         }
-        var sent = step.sent().stream().map(it -> new Outcome.Send(it.destination(), it.message())).toList();
+        var sent =
+                step.sent().stream()
+                        .map(it -> new Outcome.Send(it.destination(), it.message()))
+                        .toList();
         return Set.copyOf(sent).equals(Set.copyOf(move.sent()))
                 && after.hosts().stream().allMatch(it -> it.state().equals(hosts.get(it.id())));
     }

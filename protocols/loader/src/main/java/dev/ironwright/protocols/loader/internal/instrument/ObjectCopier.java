@@ -49,6 +49,11 @@ public final class ObjectCopier {
         this.targetLoader = targetLoader;
     }
 
+    /// Makes `copy` the copy of the very object `original`.
+    public void addCopy(Object original, Object copy) {
+        copiesByOriginal.put(original, copy);
+    }
+
     @Nullable Object copyNullable(@Nullable Object value) throws ReflectiveOperationException {
         return value == null ? null : copyNonNull(value);
     }
