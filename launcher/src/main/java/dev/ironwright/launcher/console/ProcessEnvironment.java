@@ -15,6 +15,7 @@ public record ProcessEnvironment(
         Map<String, String> environmentVariables,
         Set<StandardStream> terminalStreams,
         DisplayAvailability display) {
+    private static final String NO_EXPLAIN = "IRONWRIGHT_NO_EXPLAIN";
 
     /// Whether a graphical display is available.
     public enum DisplayAvailability {
@@ -50,9 +51,11 @@ public record ProcessEnvironment(
         terminalStreams = Set.copyOf(terminalStreams);
     }
 
-    /// Returns an environment without terminals, variables or a display, as in a test.
+    /// The environment of a command that another program calls: it has no terminal or display,
+    /// and spends no time on explanations.
     public static ProcessEnvironment withoutTerminal() {
-        return new ProcessEnvironment(Map.of(), Set.of(), DisplayAvailability.MISSING);
+        return new ProcessEnvironment(
+                Map.of(NO_EXPLAIN, "1"), Set.of(), DisplayAvailability.MISSING);
     }
 
     /// Returns the environment of this process.
@@ -113,5 +116,10 @@ public record ProcessEnvironment(
                         || isDumbTerminal()
                         || !hasTerminal(stream);
         return isColourDisabled ? AnsiStyle.NONE : AnsiStyle.ANSI;
+    }
+
+    /// Returns true unless the user saves the time that explaining a violated claim takes.
+    public boolean explainsViolations() {
+        return environmentVariables.getOrDefault(NO_EXPLAIN, "").isEmpty();
     }
 }

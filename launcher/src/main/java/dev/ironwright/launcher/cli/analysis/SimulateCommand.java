@@ -8,6 +8,7 @@ import dev.ironwright.invariants.internal.simulate.SimulationRequest;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.ExplainedReport;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
@@ -110,11 +111,11 @@ public final class SimulateCommand implements Command {
         var trace = loadedModel.counterexampleItf(report.verdict());
         var writtenTrace = traceFile.write(trace, console);
         switch (options.outputFormat()) {
-            case TEXT ->
-                    textConsole.print(
-                            new SimulationDocument(loadedModel.instance(), sources, report)
-                                    .fullReport()
-                                    .withNote(writtenTrace.userMessage()));
+            case TEXT -> {
+                var document = new SimulationDocument(loadedModel.instance(), sources, report);
+                new ExplainedReport(textConsole, loadedModel.compiledModel())
+                        .print(document.fullReport().withNote(writtenTrace.userMessage()));
+            }
             default -> {
                 var json =
                         SimulationJson.of(

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.document.SourceWarnings;
+import dev.ironwright.launcher.cli.common.ExplainedReport;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
@@ -60,6 +61,7 @@ record CheckTextOutput(Console console, ParsedOptions parsedOptions) implements 
                         parsedOptions.hasOption("--from"));
         var qualified =
                 SourceWarnings.of(loadedModel.compiledModel()).qualify(document.fullReport());
-        console.print(qualified.withNote(traceFileNote.or(() -> saveTraceHint)));
+        new ExplainedReport(console, loadedModel.compiledModel())
+                .print(qualified.withNote(traceFileNote.or(() -> saveTraceHint)));
     }
 }

@@ -1,0 +1,68 @@
+package dev.ironwright.launcher.cli.common;
+
+import dev.ironwright.invariants.report.document.DocumentBlock;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.invariants.report.explain.Explainer;
+import dev.ironwright.invariants.report.explain.Explanation;
+import dev.ironwright.invariants.report.text.ExplanationText;
+import dev.ironwright.launcher.console.Console;
+import dev.ironwright.protocols.Refinement;
+import dev.ironwright.protocols.history.Linearizable;
+import dev.ironwright.protocols.loader.Loaded;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Prints a report, and explains the violated claim below each of its counterexamples.
+public record ExplainedReport(Console console, Loaded model) {
+    private static final String TITLE_PREFIX = "violates ";
+
+    public void print(ReportDocument document) {
+        var explainer = new Explainer(model, this::reportFailure);
+        var pending = new ArrayList<DocumentBlock>();
+        for (var block : document.body()) {
+            pending.add(block);
+            if (block instanceof DocumentBlock.FullTrace(_, var instance, var trace)
+                    && needsExplanation(trace)) {
+                // The explanation needs the compiler, which the trace must not wait for.
+                console.print(new ReportDocument(pending, List.of(), List.of()));
+                console.out().flush();
+                pending.clear();
+                explainer
+                        .explainClaim(instance, trace.trace(), claimName(trace))
+                        .ifPresent(it -> printExplanation(claimName(trace), it));
+            }
+        }
+        console.print(new ReportDocument(pending, document.warnings(), document.conclusion()));
+    }
+
+    /// The report itself explains refinements and histories, which the checker decides.
+    private boolean needsExplanation(TitledTrace trace) {
+        return console.processEnvironment().explainsViolations()
+                && trace.verdictLabel().equals("violated")
+                && trace.title().startsWith(TITLE_PREFIX)
+                && model.model()
+                        .claim(claimName(trace))
+                        .filter(it -> !it.is(Refinement.class) && !it.is(Linearizable.class))
+                        .isPresent();
+    }
+
+    private static String claimName(TitledTrace trace) {
+        return trace.title().substring(TITLE_PREFIX.length());
+    }
+
+    private void printExplanation(String claimName, Explanation explanation) {
+        var lines = new ExplanationText(console.outStyle()).formatLines(claimName, explanation);
+        if (!lines.isEmpty()) {
+            console.print(lines);
+            console.print("");
+        }
+    }
+
+    private void reportFailure(Throwable failure) {
+        if (console.processEnvironment().isDebugEnabled()) {
+            console.printErr("The claim cannot be explained: " + failure);
+        }
+    }
+}
