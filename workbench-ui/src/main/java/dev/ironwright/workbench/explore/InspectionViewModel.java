@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
@@ -84,14 +83,11 @@ public final class InspectionViewModel {
 
     private void showCodeOfCurrentStep() {
         session.filter(_ -> showsCode)
-                .ifPresent(currentSession ->
-                        codeViewModel.showStep(
-                                currentSession.configuredModel().loadedModel(),
-                                currentSession
-                                        .tree()
-                                        .currentNode()
-                                        .incomingTransition()
-                                        .map(Trace.Transition::step)));
+                .ifPresent(currentSession -> {
+                    var trace = currentSession.tree().currentNode().traceFromRoot();
+                    codeViewModel.showStep(
+                            currentSession.configuredModel(), trace, trace.length() - 1);
+                });
     }
 
     private void updateDifference() {

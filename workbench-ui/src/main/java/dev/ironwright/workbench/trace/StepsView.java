@@ -29,7 +29,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.Optional;
 
-/// Lists a trace's steps with their arguments, hosts and messages.
+/// Lists the steps that match a search, with their hosts, messages and watched values.
 final class StepsView extends ListView<StepRow> {
 
     StepsView(TraceViewModel viewModel) {
@@ -50,11 +50,7 @@ final class StepsView extends ListView<StepRow> {
         widthProperty().subscribe(_ -> syncSelection(viewModel));
         setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
-                int stepIndex = viewModel.selectedStateIndexProperty().get();
-                viewModel
-                        .collapsedRunAt(stepIndex)
-                        .or(() -> viewModel.expandedRunAt(stepIndex))
-                        .ifPresent(viewModel::toggleCollapsed);
+                viewModel.toggleSelectedRun();
                 event.consume();
             }
         });

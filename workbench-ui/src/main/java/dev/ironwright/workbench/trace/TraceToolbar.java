@@ -5,7 +5,12 @@ import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -20,13 +25,15 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.List;
 import java.util.Optional;
 
-/// The controls above the step list: navigation buttons, trace selector and search field.
+/// The controls above the state: navigation buttons, trace selector and search field.
 final class TraceToolbar extends VBox {
 
     private final TraceViewModel viewModel;
     private final ComboBox<DisplayedTrace> traceComboBox = new ComboBox<>();
     private final Label positionLabel = Panes.headingLabel("");
     private final TextField searchField = new TextField();
+    private final BooleanProperty listsAllSteps = new SimpleBooleanProperty();
+    private final BooleanProperty listsSteps = new SimpleBooleanProperty();
 
     TraceToolbar(TraceViewModel viewModel) {
         this.viewModel = viewModel;
@@ -67,7 +74,8 @@ final class TraceToolbar extends VBox {
         searchField.textProperty().bindBidirectional(viewModel.searchQueryProperty());
         searchField.setOnAction(_ -> viewModel.goToNextMatch());
         HBox.setHgrow(searchField, Priority.ALWAYS);
-        var searchBar = new HBox(searchField);
+        var searchBar = new HBox(4, searchField, createListButton());
+        searchBar.setAlignment(Pos.CENTER_LEFT);
         searchBar.getStyleClass().add("tab-head");
         getChildren().addAll(navigationBar, traceSelector, searchBar);
         configureTraceComboBox();
@@ -77,6 +85,29 @@ final class TraceToolbar extends VBox {
                 .subscribe(trace -> traceComboBox.setValue(trace.orElse(null)));
         viewModel.selectedStateIndexProperty().subscribe(_ -> updatePositionLabel());
         viewModel.stepRowsProperty().subscribe(_ -> updatePositionLabel());
+    }
+
+    private Button createListButton() {
+        var button =
+                Buttons.iconButton(
+                        Feather.LIST,
+                        "Show or hide the list of all steps, with their watched values",
+                        () -> listsAllSteps.set(!listsAllSteps.get()));
+        button.setId("list-steps");
+        button.setFocusTraversable(true);
+        listsSteps.bind(
+                Bindings.createBooleanBinding(
+                        () ->
+                                listsAllSteps.get()
+                                        || TraceViewModel.isTextQuery(searchField.getText()),
+                        listsAllSteps,
+                        searchField.textProperty()));
+        return button;
+    }
+
+    /// True while the user searches for steps, or has requested all of them as a list.
+    ObservableValue<Boolean> listsSteps() {
+        return listsSteps;
     }
 
     void focusSearch() {

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.trace;
 
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.protocols.Chain;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.CopyableTextField;
@@ -12,18 +14,21 @@ import dev.ironwright.workbench.trace.detail.DisabledActionsView;
 import dev.ironwright.workbench.trace.detail.NetworkView;
 import dev.ironwright.workbench.trace.detail.ProofChainsView;
 import dev.ironwright.workbench.trace.detail.StateView;
-import dev.ironwright.workbench.trace.detail.StepCodeView;
+import dev.ironwright.workbench.trace.detail.TraceCodePane;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
+import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -31,10 +36,11 @@ import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// The Trace page: steps, diagrams, states, and the selected step's model and generated code.
+/// The Trace page: states, diagrams, and the code of the selected step and of the claim.
 /// The arrow keys step through the trace from anywhere on the page.
 public final class TraceView extends StackPane {
 
@@ -42,13 +48,13 @@ public final class TraceView extends StackPane {
     private final Tab atomicStepsTab;
     private final StepsView stepsView;
     private final TraceToolbar toolbar;
-    private final VBox stepsColumn = new VBox();
+    private final SequenceDiagramView sequenceView;
     private final SplitPane mainSplit;
     private final SplitPane columnsSplit;
     private final SplitPane bottomSplit;
     private final TabPane detailTabs;
-    private final SplitPane codeSplit;
-    private final SplitPane sidebar = Panes.verticalSplit();
+    private final TraceCodePane codePane;
+    private final VBox sidebar = new VBox();
     private final List<Node> comparisonPanes;
     private boolean dividersPositioned;
 
@@ -75,25 +81,20 @@ public final class TraceView extends StackPane {
                         "No trace yet",
                         "Run a search (F5). Traces to a violation, deadlock or goal"
                                 + " appear here.");
-        var sequenceView = new SequenceDiagramView(viewModel, palette);
+        sequenceView = new SequenceDiagramView(viewModel, palette);
+        makeDiagramNavigable();
         viewModel.modelNameOrPathProperty().subscribe((_, _) -> sequenceView.hiddenHosts().clear());
         columnsSplit =
                 createTopRow(
-                        sequenceView,
                         alternativeDiagrams,
                         new CompareMenu(viewModel, compareWithFileCommand),
                         stateCommands);
-        codeSplit =
-                Panes.verticalSplit(
-                        StepCodeView.ofModel(viewModel.codeViewModel().modelCodeLocationProperty()),
-                        new StepCodeView(
-                                "Generated code",
-                                viewModel.codeViewModel().generatedCodeLocationProperty(),
-                                100));
+        codePane = new TraceCodePane(viewModel.codeViewModel());
+        visibleProperty().subscribe(viewModel.codeViewModel()::setVisible);
         comparisonPanes =
                 List.of(new ComparisonView(viewModel, palette, sequenceView), comparisonTabs());
         bottomSplit = new SplitPane();
-        columnsSplit.getItems().add(codeSplit);
+        columnsSplit.getItems().add(codePane);
         mainSplit = Panes.verticalSplit(columnsSplit);
         getChildren().addAll(mainSplit, placeholder);
         viewModel
@@ -110,6 +111,43 @@ public final class TraceView extends StackPane {
         addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     }
 
+    /// Makes the diagram a tab stop that describes the selected step, and folds repeated steps.
+    private void makeDiagramNavigable() {
+        sequenceView.setFocusTraversable(true);
+        sequenceView.setAccessibleRole(AccessibleRole.TEXT);
+        sequenceView.setAccessibleHelp(
+                "Sequence diagram. The arrow keys select a step, and Enter expands repeated"
+                        + " steps.");
+        viewModel.selectedStateIndexProperty().subscribe(_ -> describeSelectedStep());
+        viewModel.stepRowsProperty().subscribe(_ -> describeSelectedStep());
+        sequenceView.setOnKeyPressed(event -> {
+            if (event.getCode() == KeyCode.ENTER) {
+                navigate(event, viewModel::toggleSelectedRun);
+            }
+        });
+        sequenceView.setOnMouseClicked(event -> {
+            if (event.getButton() == MouseButton.PRIMARY && event.getClickCount() == 2) {
+                viewModel.toggleSelectedRun();
+            }
+        });
+    }
+
+    private void describeSelectedStep() {
+        var rows = viewModel.stepRowsProperty().get();
+        int index = viewModel.selectedStateIndexProperty().get();
+        if (index < rows.size()) {
+            var row = rows.get(index);
+            sequenceView.setAccessibleText(
+                    "Step %d: %s %s %s"
+                            .formatted(
+                                    TraceTree.displayNumber(index),
+                                    row.title(),
+                                    row.hostName(),
+                                    row.messageDetail())
+                            .strip());
+        }
+    }
+
     /// Switches between the comparison layout, with two diagrams above two state panes, and
     /// the normal layout, with one trace next to its code.
     private void setComparing(boolean isComparing) {
@@ -117,24 +155,23 @@ public final class TraceView extends StackPane {
             return;
         }
         if (isComparing) {
-            sidebar.getItems().remove(detailTabs);
+            sidebar.getChildren().remove(detailTabs);
             bottomSplit.getItems().setAll(detailTabs, comparisonPanes.getLast());
             mainSplit.getItems().add(bottomSplit);
         } else {
             mainSplit.getItems().remove(bottomSplit);
             bottomSplit.getItems().clear();
-            sidebar.getItems().add(detailTabs);
+            sidebar.getChildren().add(detailTabs);
         }
-        columnsSplit.getItems().set(2, isComparing ? comparisonPanes.getFirst() : codeSplit);
+        columnsSplit.getItems().set(2, isComparing ? comparisonPanes.getFirst() : codePane);
         positionDividers();
     }
 
     private void positionDividers() {
         boolean isComparing = mainSplit.getItems().contains(bottomSplit);
-        columnsSplit.setDividerPositions(0.21, isComparing ? 0.6 : 0.66);
+        columnsSplit.setDividerPositions(0.21, isComparing ? 0.6 : 0.62);
         mainSplit.setDividerPositions(0.62);
-        sidebar.setDividerPositions(0.48);
-        codeSplit.setDividerPositions(0.5);
+
         bottomSplit.setDividerPositions(0.5);
     }
 
@@ -143,9 +180,9 @@ public final class TraceView extends StackPane {
         toolbar.focusSearch();
     }
 
-    /// Moves the focus to the step list, so that the arrow keys navigate the trace.
+    /// Moves the focus to the diagram, so that the arrow keys navigate the trace.
     public void focusStepList() {
-        stepsView.requestFocus();
+        (sequenceView.isVisible() ? sequenceView : this).requestFocus();
         positionDividersOnce();
     }
 
@@ -162,10 +199,7 @@ public final class TraceView extends StackPane {
     }
 
     private SplitPane createTopRow(
-            SequenceDiagramView sequenceView,
-            List<Diagram> alternativeDiagrams,
-            CompareMenu compareMenu,
-            Command... stateCommands) {
+            List<Diagram> alternativeDiagrams, CompareMenu compareMenu, Command... stateCommands) {
         var menu = new ContextMenu();
         menu.setId("trace-menu");
         for (var command : stateCommands) {
@@ -180,22 +214,21 @@ public final class TraceView extends StackPane {
         var diagramSelector = new DiagramSelector("Sequence", sequenceView, alternativeDiagrams);
         var diagramColumn =
                 new VBox(
-                        diagramHeader(sequenceView, diagramSelector, compareMenu, stateCommands),
+                        diagramHeader(diagramSelector, compareMenu, stateCommands),
                         diagramSelector.diagramStack());
-        VBox.setVgrow(stepsView, Priority.ALWAYS);
-        stepsColumn.getChildren().setAll(toolbar, stepsView);
-        // Room for the numbers of long traces, and for the names of the tabs.
-        stepsColumn.setMinWidth(230);
-        detailTabs.setMinWidth(275);
-        sidebar.getItems().setAll(stepsColumn, detailTabs);
+        stepsView.prefHeightProperty().bind(sidebar.heightProperty().multiply(0.4));
+        toolbar.listsSteps().subscribe(isListed -> Panes.setShown(stepsView, isListed));
+        VBox.setVgrow(stepsView, Priority.SOMETIMES);
+        VBox.setVgrow(detailTabs, Priority.ALWAYS);
+        detailTabs.setPrefHeight(0);
+        // Room for the names of the tabs.
+        sidebar.setMinWidth(275);
+        sidebar.getChildren().setAll(toolbar, stepsView, detailTabs);
         return new SplitPane(sidebar, diagramColumn);
     }
 
     private HBox diagramHeader(
-            SequenceDiagramView sequenceView,
-            DiagramSelector diagramSelector,
-            CompareMenu compareMenu,
-            Command... stateCommands) {
+            DiagramSelector diagramSelector, CompareMenu compareMenu, Command... stateCommands) {
         var diagramButtons = sequenceView.createToolButtons();
         diagramSelector
                 .isFirstDiagramShown()
@@ -223,11 +256,12 @@ public final class TraceView extends StackPane {
     private TabPane createDetailTabs() {
         var disabledActionsTab =
                 createTab("Why not?", new DisabledActionsView(viewModel.disabledActions()));
+        var networkTab = createTab("Network", new NetworkView(viewModel));
         var chainsTab = createTab("Chains", new ProofChainsView(viewModel.proofChains()));
         var detailTabs =
                 new TabPane(
                         createTab("State", statePane()),
-                        createTab("Network", new NetworkView(viewModel)),
+                        networkTab,
                         disabledActionsTab,
                         chainsTab,
                         atomicStepsTab);
@@ -235,7 +269,34 @@ public final class TraceView extends StackPane {
         detailTabs.getStyleClass().add("state-tabs");
         disabledActionsTab.selectedProperty().subscribe(viewModel.disabledActions()::setVisible);
         chainsTab.selectedProperty().subscribe(viewModel.proofChains()::setVisible);
+        var allTabs = List.copyOf(detailTabs.getTabs());
+        viewModel
+                .displayedTraceProperty()
+                .subscribe(shown ->
+                        shown.ifPresent(trace -> {
+                            var model = trace.configuredModel().instance().model();
+                            var tabs = new ArrayList<>(allTabs);
+                            if (model.claims().stream().noneMatch(it -> it.is(Chain.class))) {
+                                tabs.remove(chainsTab);
+                            }
+                            if (model.actions().stream().allMatch(it -> it.message().isEmpty())
+                                    && trace.trace().states().stream()
+                                            .allMatch(it -> it.network().isEmpty())) {
+                                tabs.removeAll(List.of(networkTab, atomicStepsTab));
+                            }
+                            showTabs(detailTabs, tabs);
+                        }));
         return detailTabs;
+    }
+
+    /// Changes the tabs one by one, so that the selected tab stays selected.
+    private static void showTabs(TabPane pane, List<Tab> tabs) {
+        pane.getTabs().retainAll(tabs);
+        for (int i = 0; i < tabs.size(); i++) {
+            if (!pane.getTabs().contains(tabs.get(i))) {
+                pane.getTabs().add(i, tabs.get(i));
+            }
+        }
     }
 
     /// Creates the State and Network tabs for the second trace of a comparison.

@@ -3,7 +3,6 @@ package dev.ironwright.workbench.trace;
 import com.google.common.primitives.Ints;
 
 import dev.ironwright.explorer.GlobalState;
-import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
@@ -70,6 +69,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
             Threads threads) {
         this.disabledActionsViewModel = new DisabledActionsViewModel(disabledActionFinder, threads);
         this.codeViewModel = new StepCodeViewModel(codeGenerator, threads);
+        codeViewModel.setVisible(false);
         chainsViewModel = new ProofChainsViewModel(threads);
         watchList = new WatchList(threads);
         diagramJob = new BackgroundJob<>(threads);
@@ -109,10 +109,13 @@ public final class TraceViewModel extends AbstractTraceSelection {
         return matchingSteps.getReadOnlyProperty();
     }
 
+    static boolean isTextQuery(String queryText) {
+        return !queryText.isBlank() && Ints.tryParse(queryText.strip()) == null;
+    }
+
     private void filterSteps(String queryText) {
-        var isTextQuery = !queryText.isBlank() && Ints.tryParse(queryText.strip()) == null;
         matchingSteps.set(
-                isTextQuery
+                isTextQuery(queryText)
                         ? stepSearch.matchingSteps(queryText)
                         : stepFolding.visibleRows(stepRows.get()));
     }
@@ -127,6 +130,14 @@ public final class TraceViewModel extends AbstractTraceSelection {
     /// Returns the expanded run that contains this step, if any.
     Optional<RepeatedSteps> expandedRunAt(int stepIndex) {
         return stepFolding.expandedRunAt(stepIndex);
+    }
+
+    /// Expands or collapses the run that contains the selected step, if any.
+    void toggleSelectedRun() {
+        int stepIndex = selectedStateIndex.get();
+        collapsedRunAt(stepIndex)
+                .or(() -> expandedRunAt(stepIndex))
+                .ifPresent(this::toggleCollapsed);
     }
 
     /// Expands or collapses a run of repeated steps.
@@ -370,6 +381,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
                         : rows,
                 trace.states());
 
+        codeViewModel.showClaim(shownTrace.get());
         chainsViewModel.showTrace(instance, trace.states(), selectedStateIndex.get());
         watchList.evaluateAll(
                 shownTrace.get().configuredModel().loadedModel(),
@@ -430,10 +442,6 @@ public final class TraceViewModel extends AbstractTraceSelection {
         chainsViewModel.selectState(stateIndex);
         disabledActionsViewModel.selectState(
                 shownTrace.configuredModel().instance(), states.get(stateIndex));
-        var step =
-                stateIndex == 0
-                        ? Optional.<Step>empty()
-                        : Optional.of(trace.transitions().get(stateIndex - 1).step());
-        codeViewModel.showStep(shownTrace.configuredModel().loadedModel(), step);
+        codeViewModel.showStep(shownTrace, stateIndex);
     }
 }

@@ -8,6 +8,7 @@ import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
+import javafx.scene.control.Label;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
@@ -22,13 +23,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Tests errors while typing, imports, the Edit menu, and the jump from a step to the editor.
 @Tag("integration")
 class EditingWindowTest {
 
     private static final String EDITOR = ".source .styled-text-area";
-    private static final String STEP_CODE = ".code-spot .styled-text-area";
+    private static final String STEP_CODE = "#step-code .styled-text-area";
 
     @TempDir private Path folder;
 
@@ -124,7 +126,7 @@ class EditingWindowTest {
             Fx.run(() -> window.model().form().options().deadlockProperty().set(false));
             window.press(KeyCode.F5);
             window.awaitFocus(".trace");
-            window.until("the link", () -> window.shows("#edit-step"));
+            window.until("the values", () -> window.shows("#step-code .note-line"));
             window.click("#edit-step");
             assertCaretLine(window, "A runner takes the token");
             window.press(KeyCode.CONTROL, KeyCode.HOME);
@@ -149,11 +151,21 @@ class EditingWindowTest {
 
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             window.contextMenu(STEP_CODE, "#step-code-menu");
-            var clickedLine = Fx.call(() -> stepCode.getCurrentParagraph());
+            int clickedLine = Fx.call(() -> lineNumberAtCaret(stepCode)) - 1;
             MenuBarWindowTest.chooseInShownMenu("Edit this line");
             window.awaitFocus(EDITOR);
             assertEquals(clickedLine + 2, Fx.call(() -> editor(window).getCurrentParagraph()));
         }
+    }
+
+    /// Wrapped rows and values have no number, and belong to the line above them.
+    private static int lineNumberAtCaret(CodeArea code) {
+        return IntStream.iterate(code.getCurrentParagraph(), row -> row >= 0, row -> row - 1)
+                .mapToObj(row -> ((Label) code.getParagraphGraphic(row)).getText().strip())
+                .filter(number -> !number.isEmpty())
+                .map(Integer::parseInt)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void assertCaretLine(OpenWindow window, String expectedText) {

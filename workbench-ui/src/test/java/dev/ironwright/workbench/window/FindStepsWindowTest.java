@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.theme.Theme;
@@ -30,7 +31,7 @@ class FindStepsWindowTest {
             window.press(KeyCode.DIGIT7);
             window.press(KeyCode.ENTER);
             assertEquals(6, step(window), "the index of the state numbered 7");
-            assertEquals(19, lines(window));
+            assertFalse(Fx.call(() -> window.shows(".steps")));
 
             find(window, "acceptor1.promised");
             assertEquals(2, lines(window));
@@ -40,6 +41,7 @@ class FindStepsWindowTest {
             assertEquals(2, step(window));
             window.screenshot("59-find-steps");
             find(window, "");
+            window.click("#list-steps");
             assertEquals(19, lines(window));
             assertEquals(2, step(window));
 

@@ -47,7 +47,7 @@ class GettingStartedWindowTest {
                     window.model().trace().codeViewModel().generatedCodeLocationProperty(),
                     StepCodeLocation.Available.class::isInstance);
             window.until("both codes", () -> window.all(".code-spot .code-box").size() == 2);
-            WindowTest.awaitGeneratedCode(window);
+            WindowTest.awaitValues(window);
             window.screenshot("first-counterexample");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
             var original = new SourceFile("Ticket.java", codeBlock("java"));

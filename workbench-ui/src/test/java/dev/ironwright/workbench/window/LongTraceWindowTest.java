@@ -100,6 +100,9 @@ class LongTraceWindowTest {
         window.until(
                 "the new trace",
                 () -> window.model().trace().stepRowsProperty().get().size() == 33);
+        Fx.awaitPulses(4);
+        double stateHeight =
+                Fx.call(() -> window.node(".state-tabs").getLayoutBounds().getHeight());
         window.click("#compare");
         window.press(KeyCode.DOWN);
         window.press(KeyCode.ENTER);
@@ -118,6 +121,9 @@ class LongTraceWindowTest {
         window.press(KeyCode.ENTER);
         window.until("one execution", () -> !window.shows("#divergence"));
         assertTrue(window.shows(".code-spot"));
+        window.until(
+                "the whole State pane",
+                () -> window.node(".state-tabs").getLayoutBounds().getHeight() >= stateHeight);
     }
 
     private static void assertTextCanBeCopied(OpenWindow window) {
@@ -132,6 +138,7 @@ class LongTraceWindowTest {
     }
 
     private static void assertRepeatedStepsFold(OpenWindow window) {
+        window.click("#list-steps");
         assertEquals(5, lines(window));
         window.clickLine(".steps", "steps 2 to 21");
         assertEquals(20, step(window));
@@ -145,10 +152,12 @@ class LongTraceWindowTest {
         window.press(KeyCode.UP);
         assertEquals(19, step(window));
         window.screenshot("83-unfolded-steps");
+        Fx.run(() -> window.node(".sequence").requestFocus());
         window.press(KeyCode.ENTER);
         assertEquals(5, lines(window));
         window.press(KeyCode.UP);
         assertEquals(0, step(window));
+        window.click("#list-steps");
     }
 
     private static void assertHostsCanBeHidden(OpenWindow window) {

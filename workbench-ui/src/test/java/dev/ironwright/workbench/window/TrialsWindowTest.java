@@ -10,6 +10,7 @@ import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.sampling.AnalysisViewModel;
 import dev.ironwright.workbench.theme.Theme;
 
+import javafx.scene.control.TabPane;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 
@@ -61,7 +62,7 @@ class TrialsWindowTest {
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
             window.awaitFocus(".trace");
-            Fx.run(() -> window.tab(4));
+            Fx.run(() -> ((TabPane) window.node(".state-tabs")).getSelectionModel().selectLast());
             window.click("#reduce");
             assertTrue(awaitReport(window, analyses.traceReduction()).contains("Reduced"));
             window.screenshot("79-atomic-steps");

@@ -28,12 +28,20 @@ import java.nio.file.Path;
 /// End-to-end tests of opening, editing and checking models, with screenshots.
 class WindowTest {
 
+    static void awaitValues(OpenWindow window) {
+        window.until(
+                "the values",
+                () ->
+                        window.shows("#step-code .note-line")
+                                && window.shows("#claim-code .note-line"));
+    }
+
     static void awaitGeneratedCode(OpenWindow window) {
         window.until(
                 "the generated code",
                 () ->
                         window.all(".code-spot").stream()
-                                .allMatch(pane -> pane.lookup(".current-line") != null));
+                                .allMatch(pane -> pane.lookup(".source-line") != null));
     }
 
     @Tag("integration")
@@ -73,7 +81,7 @@ class WindowTest {
                     code.generatedCodeLocationProperty(),
                     StepCodeLocation.Available.class::isInstance);
             window.screenshot("3-violated");
-            awaitGeneratedCode(window);
+            awaitValues(window);
             window.screenshot("window");
 
             assertKeysSelectStates(window, last);

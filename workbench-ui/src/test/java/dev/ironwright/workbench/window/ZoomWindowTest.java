@@ -37,7 +37,7 @@ class ZoomWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.EQUALS);
             assertEquals(1.75, scale(window), 0.06);
             window.screenshot("56-larger");
-            window.contextMenu(".steps", "#trace-menu");
+            window.contextMenu(".sequence", "#trace-menu");
             assertEquals(18, menuFont(), 0.5, "as large as the window has room for");
             Fx.run(ZoomWindowTest::closeMenus);
             window.press(KeyCode.F1);

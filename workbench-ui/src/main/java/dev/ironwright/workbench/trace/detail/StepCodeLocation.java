@@ -1,12 +1,27 @@
 package dev.ironwright.workbench.trace.detail;
 
+import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.protocols.loader.Span;
+
+import java.util.Optional;
 
 /// The source location of the selected step, or the reason that it has none.
 public sealed interface StepCodeLocation {
 
     /// The source lines of the named action or method.
-    record Available(String actionOrMethodName, Span sourceSpan) implements StepCodeLocation {}
+    ///
+    /// @param explanation the path and the values, once they are known
+    record Available(String actionOrMethodName, Span sourceSpan, Optional<Explanation> explanation)
+            implements StepCodeLocation {
+
+        public Available(String actionOrMethodName, Span sourceSpan) {
+            this(actionOrMethodName, sourceSpan, Optional.empty());
+        }
+
+        Explanation listing() {
+            return explanation.orElseGet(() -> Explanation.plain(actionOrMethodName, sourceSpan));
+        }
+    }
 
     /// No source is available, for the given reason.
     record Unavailable(String reason) implements StepCodeLocation {}

@@ -1,11 +1,7 @@
 package dev.ironwright.workbench.trace.detail;
 
-import com.google.common.base.Suppliers;
-
-import dev.ironwright.protocols.loader.SourceFile;
-import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.workbench.code.EditSourceEvent;
-import dev.ironwright.workbench.code.JavaCodeEditor;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;
@@ -13,12 +9,9 @@ import dev.ironwright.workbench.controls.PlaceholderPane;
 import javafx.animation.PauseTransition;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
-import javafx.scene.control.MenuItem;
-import javafx.scene.input.MouseButton;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -28,18 +21,17 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
 
-import java.util.List;
-
-/// A read-only editor that highlights the selected step's code.
+/// Shows the code of a step or a claim, with the path taken and its values if they are known.
 public final class StepCodeView extends VBox {
 
+    private final HBox header = new HBox(8);
     private final Label fileLabel = new Label();
     private final StackPane bodyPane = new StackPane();
     private final Button editLink = Buttons.linkButton("Edit", this::editFirstLine);
     private boolean leadsToEditor;
 
     /// Created on first use, because creating an editor would slow down startup.
-    private @Nullable JavaCodeEditor editor;
+    private @Nullable CodeListingView editor;
 
     /// Covers the editor when there is no code. The editor stays in the scene, because its
     /// lines would otherwise be styled before the theme's colours can be resolved.
@@ -58,7 +50,10 @@ public final class StepCodeView extends VBox {
         debounceTimer = new PauseTransition(Duration.millis(debounceMillis));
         getStyleClass().add("code-spot");
         fileLabel.getStyleClass().add("badge-quiet");
-        var header = new HBox(8, Panes.headingLabel(title), fileLabel, editLink);
+        var heading = Panes.headingLabel(title);
+        heading.setMinWidth(USE_PREF_SIZE);
+        editLink.setMinWidth(USE_PREF_SIZE);
+        header.getChildren().addAll(heading, fileLabel, editLink);
         editLink.setId("edit-step");
         Buttons.setHelpText(
                 editLink, "Show this code in the editor. You can also double-click a line.");
@@ -74,50 +69,29 @@ public final class StepCodeView extends VBox {
 
     /// Creates a view of the model's code, whose lines lead to the editor by an [EditSourceEvent].
     public static StepCodeView ofModel(ObservableValue<StepCodeLocation> codeLocation) {
-        var view = new StepCodeView("Model", codeLocation, 50);
+        var view = new StepCodeView("Step", codeLocation, 50);
+        view.setId("step-code");
         view.leadsToEditor = true;
         return view;
     }
 
+    static StepCodeView ofClaim(ObservableValue<StepCodeLocation> codeLocation) {
+        var view = new StepCodeView("Claim in the last state", codeLocation, 100);
+        view.setId("claim-code");
+        view.editLink.setId("edit-claim");
+        view.leadsToEditor = true;
+        return view;
+    }
+
+    /// Adds a control to the end of the header.
+    void addToHeader(Node control) {
+        header.getChildren().addAll(Panes.spacer(), control);
+    }
+
     private void editFirstLine() {
-        if (currentLocation instanceof StepCodeLocation.Available(_, var span)) {
-            editLine(span.firstLine());
+        if (currentLocation instanceof StepCodeLocation.Available(_, var span, _)) {
+            fireEvent(new EditSourceEvent(span.file(), span.firstLine()));
         }
-    }
-
-    private void editLine(int line) {
-        if (currentLocation instanceof StepCodeLocation.Available(_, var span)) {
-            fireEvent(new EditSourceEvent(span.file(), line));
-        }
-    }
-
-    private JavaCodeEditor createEditor() {
-        var codeEditor = new JavaCodeEditor();
-        var codeArea = codeEditor.codeArea();
-        codeArea.setEditable(false);
-        codeArea.setWrapText(true);
-        Runnable editCaretLine = () -> editLine(codeArea.getCurrentParagraph() + 1);
-        codeArea.addEventHandler(
-                MouseEvent.MOUSE_CLICKED,
-                event -> {
-                    if (leadsToEditor
-                            && event.getButton() == MouseButton.PRIMARY
-                            && event.getClickCount() == 2) {
-                        editCaretLine.run();
-                    }
-                });
-        codeEditor.setContextMenu(
-                Suppliers.memoize(() -> {
-                    var editItem = new MenuItem("Edit this line");
-                    editItem.setOnAction(_ -> editCaretLine.run());
-                    editItem.setVisible(leadsToEditor);
-                    var copyItem = new MenuItem("Copy");
-                    copyItem.setOnAction(_ -> codeArea.copy());
-                    var menu = new ContextMenu(editItem, copyItem);
-                    menu.setId("step-code-menu");
-                    return menu;
-                }));
-        return codeEditor;
     }
 
     private void showLocation(StepCodeLocation codeLocation) {
@@ -129,9 +103,10 @@ public final class StepCodeView extends VBox {
                 editLink, leadsToEditor && codeLocation instanceof StepCodeLocation.Available);
         placeholderPane.setVisible(codeLocation instanceof StepCodeLocation.Unavailable);
         switch (codeLocation) {
-            case StepCodeLocation.Available(var actionOrMethodName, var span) -> {
-                fileLabel.setText(shortFileName(span.file()) + " · " + actionOrMethodName);
-                showSpan(span);
+            case StepCodeLocation.Available code -> {
+                fileLabel.setText(
+                        code.sourceSpan().file().simpleName() + " · " + code.actionOrMethodName());
+                showListing(code.listing());
             }
             case StepCodeLocation.Unavailable(var reason) -> {
                 fileLabel.setText("");
@@ -145,22 +120,12 @@ public final class StepCodeView extends VBox {
         }
     }
 
-    private void showSpan(Span span) {
+    private void showListing(Explanation explanation) {
         if (editor == null) {
-            editor = createEditor();
+            editor = new CodeListingView(title, leadsToEditor);
             bodyPane.getChildren().addFirst(editor);
         }
         editor.setVisible(true);
-        editor.loadText(span.file().text());
-        // Scroll first, because marking lines invalidates the visible range.
-        editor.revealLines(span.firstLine(), span.lastLine());
-        editor.markLines(
-                List.of(
-                        new JavaCodeEditor.LineRange(
-                                span.firstLine(), span.lastLine(), "current-line")));
-    }
-
-    private static String shortFileName(SourceFile file) {
-        return file.name().substring(file.name().lastIndexOf('/') + 1);
+        editor.show(explanation);
     }
 }

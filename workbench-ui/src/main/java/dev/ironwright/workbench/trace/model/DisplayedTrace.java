@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.trace.model;
 
+import com.google.common.base.Splitter;
+
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
@@ -12,6 +14,7 @@ import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.ViolatedClaim;
@@ -115,12 +118,12 @@ public record DisplayedTrace(
             return verdictName;
         }
 
-        /// Returns the ending for a trace file's verdict, or [#REACHED] if it is unknown.
+        /// Returns the ending for a trace file's verdict, or [#REACHED] if it has none.
         public static TraceOutcome of(String verdictName) {
             return Arrays.stream(values())
                     .filter(candidate -> candidate.verdictName.equals(verdictName))
                     .findFirst()
-                    .orElse(REACHED);
+                    .orElse(verdictName.equals("unknown") ? INCONCLUSIVE : REACHED);
         }
     }
 
@@ -133,6 +136,14 @@ public record DisplayedTrace(
             case LIVENESS_VIOLATED -> loopStartIndex.orElse(lastStateIndex) == lastStateIndex;
             case VIOLATED, NOT_INDUCTIVE, DEADLOCKED, DIVERGED, MODEL_ERROR -> true;
         };
+    }
+
+    /// Returns the claim or goal that the title names, if any.
+    public Optional<ClaimType> claim() {
+        var model = configuredModel.loadedModel().model();
+        return Splitter.on(' ').splitToList(title).reversed().stream()
+                .flatMap(word -> model.claim(word).stream())
+                .findFirst();
     }
 
     /// Returns the claim that this trace violates, which is the last word of its title.

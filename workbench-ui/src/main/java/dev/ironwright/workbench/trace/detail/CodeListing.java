@@ -1,0 +1,164 @@
+package dev.ironwright.workbench.trace.detail;
+
+import dev.ironwright.invariants.report.explain.Explanation;
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.workbench.code.JavaTokens;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Lays out explained code for a narrow pane with a monospaced font. Indentation is halved, and
+/// a wrapped line continues to the right of its start.
+final class CodeListing {
+    private static final int HANGING_INDENT = 4;
+    private static final String NOTE_MARK = "└ ";
+
+    /// Where to wrap, best first.
+    private static final List<Pattern> BREAKS =
+            Stream.of(
+                            "(?<=(true|false): )|(?<= )(?=return |&& |\\|\\| |\\? |: |implements"
+                                    + " |\\(call |\\(iteration )|(?<=-> )",
+                            "(?<=, )|(?<=\\))(?=\\.\\w+\\([^)])",
+                            "(?<= )(?![ ={])",
+                            "(?<=\\()(?!\\))|(?=\\.)")
+                    .map(Pattern::compile)
+                    .toList();
+
+    /// A line on the screen.
+    ///
+    /// @param styles the style classes of each character
+    /// @param line the source line that the row shows or annotates
+    /// @param isNumbered true for the first row of a source line
+    record Row(
+            String text,
+            List<List<String>> styles,
+            String styleClass,
+            SourceFile file,
+            int line,
+            boolean isNumbered) {}
+
+    private final int columns;
+    private final List<Row> rows = new ArrayList<>();
+
+    private CodeListing(int columns) {
+        this.columns = columns;
+    }
+
+    static List<Row> layOut(Explanation explanation, int columns) {
+        var listing = new CodeListing(Math.max(24, columns));
+        explanation.excerpts().forEach(listing::addExcerpt);
+        return List.copyOf(listing.rows);
+    }
+
+    private void addExcerpt(Explanation.Excerpt excerpt) {
+        var file = excerpt.file();
+        if (!rows.isEmpty()) {
+            var title = file.simpleName() + " · " + excerpt.name();
+            var styles = Collections.nCopies(title.length(), List.of("helper-name"));
+            addWrapped(
+                    new Row(
+                            title,
+                            styles,
+                            "helper-line",
+                            file,
+                            excerpt.lines().getFirst().number(),
+                            false),
+                    0);
+        }
+        var source =
+                excerpt.lines().stream()
+                        .map(Explanation.Line::text)
+                        .collect(Collectors.joining("\n"));
+        var styles = new ArrayList<>(Collections.nCopies(source.length(), List.<String>of()));
+        JavaTokens.tokenize(source)
+                .forEach(it ->
+                        addStyle(styles.subList(it.start(), it.end()), it.kind().styleClass()));
+        int margin = excerpt.indentation();
+        int offset = 0;
+        for (var line : excerpt.lines()) {
+            var lineStyles = styles.subList(offset, offset + line.text().length());
+            offset += line.text().length() + 1;
+            var code = line.text().strip();
+            if (code.isEmpty() || code.equals("@Override")) {
+                continue;
+            }
+            line.taken()
+                    .forEach(
+                            it -> addStyle(lineStyles.subList(it.start(), it.end()), "path-taken"));
+            int start = line.indentation();
+            int indent =
+                    Math.min(
+                            line.text().substring(margin, start).replace("\t", "    ").length() / 2,
+                            columns / 3);
+            addWrapped(
+                    new Row(
+                            code.replace('\t', ' '),
+                            lineStyles.subList(start, start + code.length()),
+                            "source-line",
+                            file,
+                            line.number(),
+                            true),
+                    indent);
+            line.notes().forEach(note -> addWrapped(noteRow(note, file, line.number()), indent));
+        }
+    }
+
+    private static Row noteRow(Explanation.Note note, SourceFile file, int line) {
+        var text = NOTE_MARK + note.text();
+        var styles = new ArrayList<>(Collections.nCopies(text.length(), List.of("value-note")));
+        if (note.isCondition()) {
+            int start = NOTE_MARK.length() + note.prefix().length();
+            addStyle(styles.subList(start, start + note.value().length()), "value-" + note.value());
+        }
+        return new Row(text, styles, "note-line", file, line, false);
+    }
+
+    private static void addStyle(List<List<String>> styles, String styleClass) {
+        styles.replaceAll(it -> Stream.concat(it.stream(), Stream.of(styleClass)).toList());
+    }
+
+    private void addWrapped(Row row, int indent) {
+        int start = 0;
+        while (start < row.text().length()) {
+            int padding = start == 0 ? indent : indent + HANGING_INDENT;
+            int end = endOfRow(row.text(), start, columns - padding);
+            var text = row.text().substring(start, end).stripTrailing();
+            var styles = new ArrayList<>(Collections.nCopies(padding, List.<String>of()));
+            styles.addAll(row.styles().subList(start, start + text.length()));
+            rows.add(
+                    new Row(
+                            " ".repeat(padding) + text,
+                            styles,
+                            row.styleClass(),
+                            row.file(),
+                            row.line(),
+                            row.isNumbered() && start == 0));
+            start = end;
+        }
+    }
+
+    private static int endOfRow(String text, int start, int width) {
+        int limit = start + width;
+        if (text.length() <= limit) {
+            return text.length();
+        }
+        for (var pattern : BREAKS) {
+            var position =
+                    pattern.matcher(text)
+                            .region(start + width / 3, limit)
+                            .useTransparentBounds(true)
+                            .results()
+                            .mapToInt(MatchResult::start)
+                            .max();
+            if (position.isPresent()) {
+                return position.getAsInt();
+            }
+        }
+        return Character.isLowSurrogate(text.charAt(limit)) ? limit - 1 : limit;
+    }
+}

@@ -1,0 +1,67 @@
+package dev.ironwright.workbench.trace.detail;
+
+import dev.ironwright.invariants.report.explain.Explanation;
+import dev.ironwright.workbench.services.Threads;
+
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// A code location that gains its explanation in the background, while it is visible. At most
+/// one explanation is computed at a time, so holding down an arrow key builds up no backlog.
+final class ExplainedCode {
+    private final Threads threads;
+    private final ReadOnlyObjectWrapper<StepCodeLocation> location;
+    private Threads.@Nullable Task<Optional<Explanation>> pending;
+    private boolean isVisible = true;
+    private boolean isRunning;
+
+    ExplainedCode(Threads threads, StepCodeLocation initialLocation) {
+        this.threads = threads;
+        location = new ReadOnlyObjectWrapper<>(initialLocation);
+    }
+
+    ReadOnlyObjectProperty<StepCodeLocation> locationProperty() {
+        return location.getReadOnlyProperty();
+    }
+
+    void show(StepCodeLocation plainLocation) {
+        pending = null;
+        location.set(plainLocation);
+    }
+
+    /// Requests the explanation of the code that is shown.
+    void explain(Threads.Task<Optional<Explanation>> task) {
+        pending = task;
+        startPending();
+    }
+
+    void setVisible(boolean visible) {
+        isVisible = visible;
+        startPending();
+    }
+
+    private void startPending() {
+        var task = pending;
+        if (task == null
+                || isRunning
+                || !isVisible
+                || !(location.get() instanceof StepCodeLocation.Available(var name, var span, _))) {
+            return;
+        }
+        isRunning = true;
+        Consumer<Optional<Explanation>> finish =
+                explanation -> {
+                    isRunning = false;
+                    if (task.equals(pending)) {
+                        show(new StepCodeLocation.Available(name, span, explanation));
+                    }
+                    startPending();
+                };
+        threads.submit(task, finish, _ -> finish.accept(Optional.empty()));
+    }
+}

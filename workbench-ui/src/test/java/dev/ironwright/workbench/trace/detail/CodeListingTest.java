@@ -1,0 +1,54 @@
+package dev.ironwright.workbench.trace.detail;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.invariants.report.explain.Explanation;
+import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.Span;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+class CodeListingTest {
+
+    private static List<CodeListing.Row> layOut(String text, int columns) {
+        var file = new SourceFile("A.java", text);
+        return CodeListing.layOut(
+                Explanation.plain("A", new Span(file, 1, file.lines().size())), columns);
+    }
+
+    @Test
+    void wrappedLineContinuesToTheRightOfItsStart() {
+        var guard = "if (ballot <= promised) return skip(\"is stale\");";
+        var rows = layOut("\tvoid f() {\r\n\t\t" + guard + "\r\n\t}", 40);
+        assertEquals(
+                List.of(
+                        "void f() {",
+                        "  if (ballot <= promised)",
+                        "      return skip(\"is stale\");",
+                        "}"),
+                rows.stream().map(CodeListing.Row::text).toList());
+        assertEquals(List.of(1, 2, 2, 3), rows.stream().map(CodeListing.Row::line).toList());
+    }
+
+    @Test
+    void everyWidthKeepsAllCharactersInView() {
+        var text =
+                "a\n"
+                        + " ".repeat(90)
+                        + "call("
+                        + "x".repeat(70)
+                        + ", y).then(z) && \"😀😀😀\" != w;";
+        for (int columns = 24; columns < 100; columns++) {
+            var joined = new StringBuilder();
+            for (var row : layOut(text, columns)) {
+                assertTrue(row.text().length() <= columns, row::text);
+                assertEquals(row.text().length(), row.styles().size());
+                joined.append(row.text().replace(" ", ""));
+            }
+            assertEquals(text.replaceAll("\\s", ""), joined.toString());
+        }
+    }
+}
