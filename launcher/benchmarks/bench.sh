@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--caches …] [--lock …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
@@ -12,6 +12,7 @@
 # --idle        instead: CPU use and leader changes of three idle servers of MODEL; 2 minutes
 # --spark       instead: Spark against a local search, with a projection; 3 minutes
 # --start       instead: start-up time of the window and of "list", median of ten; needs no display
+# --editor      instead: hover, completion and replay after a save, on the tutorial's model; needs no display
 # --tuples      instead: incremental against exhaustive invariant evaluation
 # --caches      instead: each claim cache on and off; further arguments go to caches.sh, such as model files
 # --lock        instead: the share of worker time under the tables' lock; further arguments are models, as for --caches
@@ -21,7 +22,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 . "$root/.mvn/find-jdk.sh"
 
-only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' idle='' start='' spark='' caches='' lock=''
+only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' idle='' start='' spark='' caches='' lock='' editor=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -36,12 +37,13 @@ while [ $# -gt 0 ]; do
   --stores) stores=yes ;;
   --idle) idle=$2 && shift ;;
   --spark) spark=yes ;;
+  --editor) editor=yes ;;
   --start) start=yes ;;
   --caches) caches=yes && shift && break ;;
   --lock) lock=yes && shift && break ;;
   --large) large=$2 && shift ;;
-  -h | --help) sed -n '2,18s/^# \{0,1\}//p' "$0" && exit 0 ;;
-  *) sed -n '2,18s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
+  -h | --help) sed -n '2,19s/^# \{0,1\}//p' "$0" && exit 0 ;;
+  *) sed -n '2,19s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
   esac
   shift
 done
@@ -79,6 +81,22 @@ if [ -n "$start" ]; then
     echo $(($(date +%s%3N) - begun)) >>"$work/listed"
   done
   echo "The window with its library is drawn after $(middle <"$work/drawn") ms, and \"list\" takes $(middle <"$work/listed") ms, $(machine)"
+  exit
+fi
+
+if [ -n "$editor" ]; then
+  "$root/ironwright" list >/dev/null
+  app=$root/launcher/target/ironwright
+  {
+    XDG_CACHE_HOME=$work/cache "$JAVA_HOME/bin/java" "@$root/.mvn/java.options" "@$root/.mvn/collector.options" -Xms256m \
+      -cp "$app/ironwright.jar:$app/javafx/*" "$here/src/main/java/dev/ironwright/benchmarks/EditorLatency.java" \
+      "$root/docs/getting-started.md" "$work"
+    echo
+    echo "The median and the slowest of 21 runs, after 5 to warm up. Measured with \`./ironwright bench --editor\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put editor <"$work/report"
   exit
 fi
 

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// Shows the documentation of the names in one file's editor, and finds their definitions.
 final class SymbolLookup {
 
-    private static final Duration HOVER_DELAY = Duration.ofMillis(200);
+    private static final Duration HOVER_DELAY = Duration.ofMillis(150);
 
     private final OpenFile file;
     private final CodeArea editor;

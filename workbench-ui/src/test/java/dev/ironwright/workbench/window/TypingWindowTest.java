@@ -205,7 +205,8 @@ class TypingWindowTest {
 
         Files.writeString(
                 folder.resolve("More.java"),
-                "import dev.ironwright.protocols.*; record More(At<Join.Member> host) implements Invariant {}");
+                "import dev.ironwright.protocols.*; record More(At<Join.Member> host) implements"
+                    + " Invariant {}");
         window.await(
                 window.model().source().compilationStateProperty(),
                 CompilationState.LoadFailed.class::isInstance);
