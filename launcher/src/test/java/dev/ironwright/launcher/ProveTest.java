@@ -258,6 +258,14 @@ class ProveTest {
         assertEquals(0, Run.of("scenario", scenario).exit());
         assertEquals(12, Run.of("check", model, "--property", "WithinCapacity").exit());
         assertEquals(12, Run.of("simulate", model, "--lemmas").exit());
+        assertTrue(
+                Run.of("induct", model, "--invariant", "WithinCapacity")
+                        .out()
+                        .contains("Enter breaks WithinCapacity"));
+        assertTrue(
+                Run.of("infer", model, "--property", "WithinCapacity")
+                        .out()
+                        .contains("WithinCapacity is false"));
         assertNotEquals(
                 12,
                 Run.of("check", model, "--lemmas", "--max-depth", "2", "--checkpoint", checkpoint)

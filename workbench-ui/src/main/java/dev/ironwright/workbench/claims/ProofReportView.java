@@ -49,7 +49,8 @@ final class ProofReportView extends ScrollPane {
         proof.resultProperty()
                 .subscribe(result -> {
                     expandedSuggestions.clear();
-                    result.map(ProofResult::suggestions)
+                    result.filter(it -> it.suggestionWarning().isEmpty())
+                            .map(ProofResult::suggestions)
                             .filter(it -> it.size() == 1)
                             .ifPresent(expandedSuggestions::addAll);
                     update();

@@ -143,18 +143,19 @@ final class ProofResultBuilder {
 
     private void addViolation(String claimName, ProofOutcome.Violated violation) {
         var subject = task.subject().atBoundsOf(violation.search().instance());
+        addViolation(claimName, DisplayedTrace.of(subject, violation.search().verdict()));
+    }
+
+    private void addViolation(String claimName, Optional<DisplayedTrace> counterexample) {
         var lines = new ArrayList<Line>();
-        DisplayedTrace.of(subject, violation.search().verdict())
-                .ifPresent(trace -> {
-                    lines.add(
-                            register(
-                                    ReportLine.withTrace(
-                                            "This execution "
-                                                    + trace.title()
-                                                    + ", so no lemma can help.",
-                                            trace)));
-                    lines.add(stepsOf(trace));
-                });
+        counterexample.ifPresent(trace -> {
+            lines.add(
+                    register(
+                            ReportLine.withTrace(
+                                    "This execution " + trace.title() + ", so no lemma can help.",
+                                    trace)));
+            lines.add(stepsOf(trace));
+        });
         claims.put(claimName, new ClaimOutcome(Severity.BAD, "counterexample", lines));
     }
 
@@ -306,6 +307,15 @@ final class ProofResultBuilder {
         result.brokenClaimNames()
                 .forEach(it ->
                         claims.put(it, new ClaimOutcome(Severity.BAD, "not inductive", List.of())));
+        for (var failure : failures.reversed()) {
+            var subject = task.subject().atBoundsOf(failure.instance());
+            failure.violation()
+                    .ifPresent(it ->
+                            addViolation(
+                                    it.property(),
+                                    InferenceDocument.traceOf(failure)
+                                            .map(trace -> DisplayedTrace.of(subject, trace))));
+        }
         return build(summary, it -> it.withInference(result.outcome(), result.instance()));
     }
 
