@@ -102,6 +102,12 @@ final class TraceToolbar extends VBox {
                                         || TraceViewModel.isTextQuery(searchField.getText()),
                         listsAllSteps,
                         searchField.textProperty()));
+        // A comparison moves the states away, and leaves their column to the list.
+        viewModel
+                .comparison()
+                .comparedTraceProperty()
+                .map(Optional::isPresent)
+                .subscribe(listsAllSteps::set);
         return button;
     }
 

@@ -13,6 +13,7 @@ import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.ExplainedReport;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
@@ -224,9 +225,8 @@ public final class ProveCommand implements Command {
                     console.printErr(
                             DocumentTextRenderer.UNCOLOURED.renderLines(document.fullReport()));
             default ->
-                    console.print(
-                            new DocumentTextRenderer(console.outStyle())
-                                    .renderLines(document.fullReport()));
+                    new ExplainedReport(console, document.loadedModel())
+                            .print(document.fullReport());
         }
     }
 

@@ -14,6 +14,7 @@ import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.invariants.scenario.ShortestPathFinder;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.ExplainedReport;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
 import dev.ironwright.launcher.cli.common.OutputFormat;
 import dev.ironwright.launcher.cli.common.ParsedOptions;
@@ -69,7 +70,8 @@ record GoalSearch(
                                     loadedModel.compiledModel().sources(),
                                     documentBuilder)
                             ::addGoalObstacle);
-            textConsole.print(documentBuilder.build());
+            new ExplainedReport(textConsole, loadedModel.compiledModel())
+                    .print(documentBuilder.build());
             printResult(goalName, searchResult, textConsole);
             writtenTrace.userMessage().ifPresent(textConsole::print);
         } else {

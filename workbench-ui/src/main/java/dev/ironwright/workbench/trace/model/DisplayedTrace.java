@@ -140,7 +140,7 @@ public record DisplayedTrace(
 
     /// Returns the claim or goal that the title names, if any.
     public Optional<ClaimType> claim() {
-        var model = configuredModel.loadedModel().model();
+        var model = configuredModel.instance().model();
         return Splitter.on(' ').splitToList(title).reversed().stream()
                 .flatMap(word -> model.claim(word).stream())
                 .findFirst();

@@ -102,6 +102,12 @@ class ExplainerTest {
               record Started(At<Node> node) implements Invariant {
                 public boolean holds() { return node.state().mode != IDLE; }
               }
+              record HasEmpty() implements Witnessed<At<Node>> {
+                public Optional<At<Node>> witness(Iterable<At<Node>> all) {
+                  return Optional.of(all.iterator().next());
+                }
+                public boolean accepts(At<Node> it) { return it.state().items.isEmpty(); }
+              }
               record Slow(At<Node> node) implements Invariant {
                 public boolean holds() {
                   int sum = 0;
@@ -269,6 +275,13 @@ class ExplainerTest {
         assertNotes(
                 explainClaim("Started"),
                 "node.state().mode != IDLE is false: node.state().mode = Idle, IDLE = Idle");
+    }
+
+    @Test
+    void existentialClaimShowsWhyItsWitnessIsRejected() {
+        assertEquals(
+                "it.state().items.isEmpty() is false: it.state().items = [1, 7, 2]",
+                explainClaim("HasEmpty").notes().getLast().text());
     }
 
     @Test
