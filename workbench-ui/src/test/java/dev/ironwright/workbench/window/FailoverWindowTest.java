@@ -46,12 +46,20 @@ class FailoverWindowTest {
             window.await(window.model().pageProperty(), Page.TRACE::equals);
             Fx.run(() -> window.model().trace().selectState(5));
             window.until(
+                    "the step's conditions",
+                    () ->
+                            window.all("#step-code .code-area").stream()
+                                    .map(it -> ((CodeArea) it).getText())
+                                    .anyMatch(it ->
+                                            it.contains("GrantVote") && it.contains("is false")));
+            window.screenshot("failover-counterexample");
+            window.click("#show-generated-code");
+            window.until(
                     "the generated code",
                     () ->
                             window.all(".code-area").stream()
                                     .anyMatch(it ->
                                             ((CodeArea) it).getText().contains("Step grantVote(")));
-            window.screenshot("failover-counterexample");
 
             window.open(correctedModel());
             window.click("#page-claims");
