@@ -121,7 +121,11 @@ final class CodeListingView extends StackPane {
         int closingRows =
                 Iterables.indexOf(ownRows.reversed(), row -> !row.text().strip().equals("}"));
         int hiddenRows = ownRows.size() - closingRows - (int) (getHeight() / ROW_HEIGHT);
-        return Math.max(0, Math.min(firstTaken, hiddenRows));
+        int first = Math.max(0, Math.min(firstTaken, hiddenRows));
+        while (first < firstTaken && !rows.get(first).isNumbered()) {
+            first++;
+        }
+        return first;
     }
 
     private Node createLineNumber(int index) {

@@ -49,6 +49,8 @@ public final class StepCodeView extends VBox {
         this.title = title;
         debounceTimer = new PauseTransition(Duration.millis(debounceMillis));
         getStyleClass().add("code-spot");
+        setMinWidth(0);
+        bodyPane.setMinWidth(0);
         fileLabel.getStyleClass().add("badge-quiet");
         var heading = Panes.headingLabel(title);
         heading.setMinWidth(USE_PREF_SIZE);

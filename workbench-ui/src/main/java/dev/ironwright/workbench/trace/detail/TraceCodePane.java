@@ -35,7 +35,6 @@ public final class TraceCodePane extends VBox {
         generatedView.setId("generated-code");
         generatedButton.setId("show-generated-code");
         generatedButton.getStyleClass().addAll(Styles.FLAT, "heading", "diagram-choice");
-        generatedButton.setMinWidth(USE_PREF_SIZE);
         stepView.addToHeader(generatedButton);
         lowerPane.getChildren().addAll(claimView, generatedView);
         split = Panes.verticalSplit(stepView);
@@ -49,7 +48,10 @@ public final class TraceCodePane extends VBox {
         fairnessLabel.textProperty().bind(viewModel.fairnessProperty());
         viewModel.fairnessProperty().subscribe(it -> Panes.setShown(fairnessLabel, !it.isEmpty()));
         getChildren().addAll(fairnessLabel, split);
-        setMinHeight(0);
+        // The headers must not limit the zoom of the window.
+        setMinSize(120, 0);
+        split.setMinWidth(0);
+        lowerPane.setMinWidth(0);
         generatedButton.selectedProperty().subscribe(_ -> updateLowerPane());
         viewModel.claimCodeLocationProperty().subscribe(_ -> updateLowerPane());
     }
