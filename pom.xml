@@ -47,8 +47,8 @@
     <module>invariants/operations</module>
     <module>invariants/junit</module>
     <module>samples</module>
-    <module>launcher/benchmarks</module>
     <module>workbench-ui</module>
+    <module>launcher/benchmarks</module>
     <module>launcher</module>
     <module>launcher/system-tests</module>
   </modules>

@@ -48,6 +48,14 @@
       <artifactId>ironwright-runtime</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.ironwright</groupId>
+      <artifactId>ironwright-workbench-ui</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.openjfx</groupId>
+      <artifactId>javafx-base</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>
