@@ -6,6 +6,7 @@ import dev.ironwright.protocols.loader.MethodStub;
 import dev.ironwright.protocols.loader.MissingImport;
 import dev.ironwright.workbench.code.CodeEdit;
 import dev.ironwright.workbench.code.ImportInsertion;
+import dev.ironwright.workbench.code.InsertedParentheses;
 import dev.ironwright.workbench.code.JavaTokens;
 import dev.ironwright.workbench.code.StubInsertion;
 import dev.ironwright.workbench.code.Word;
@@ -27,6 +28,7 @@ final class CodeCompletion {
     private final CodeArea editor;
     private final CompletionPopup popup;
     private final CodeAssistance.QueryRunner queries;
+    private final InsertedParentheses parentheses;
 
     CodeCompletion(
             OpenFile file, CodeArea editor, CompletionPopup popup, CodeAssistance assistance) {
@@ -34,6 +36,7 @@ final class CodeCompletion {
         this.editor = editor;
         this.popup = popup;
         queries = assistance.newQueryRunner();
+        parentheses = new InsertedParentheses(editor);
         popup.attachTo(editor, queries::cancel);
         editor.addEventHandler(
                 KeyEvent.KEY_TYPED,
@@ -124,7 +127,12 @@ final class CodeCompletion {
                 new CodeEdit(Word.at(editor.getText(), caret).start(), caret, text, imports)
                                 .applyTo(editor)
                         + text.length();
-        editor.moveTo(addsParentheses && name.call() == Call.WITH_ARGUMENTS ? end - 1 : end);
+        if (addsParentheses && name.call() == Call.WITH_ARGUMENTS) {
+            editor.moveTo(end - 1);
+            parentheses.addAtCaret();
+        } else {
+            editor.moveTo(end);
+        }
     }
 
     /// Imports the unknown name that is nearest to the caret in its line. If there is none,
@@ -157,11 +165,19 @@ final class CodeCompletion {
                     true);
             return;
         }
+        var fix = candidates.getFirst();
         var insertion =
-                ImportInsertion.of(editor.getText(), candidates.getFirst().requiredImport());
+                fix.requiredImport().isEmpty()
+                        ? qualifierOf(fix, missingImport.nameEnd())
+                        : ImportInsertion.of(editor.getText(), fix.requiredImport());
         int caret = editor.getCaretPosition();
         editor.insertText(insertion.offset(), insertion.text());
         editor.moveTo(caret < insertion.offset() ? caret : caret + insertion.text().length());
+    }
+
+    private static ImportInsertion qualifierOf(Completion type, int nameEnd) {
+        var qualifier = type.name().substring(0, type.name().lastIndexOf('.') + 1);
+        return new ImportInsertion(nameEnd - type.simpleName().length(), qualifier);
     }
 
     private void insertAllStubs(String text, int caret, Consumer<String> onNoFix) {

@@ -170,9 +170,11 @@ final class CompletionPopup extends VBox {
                 proposals.stream()
                         .filter(it ->
                                 it.completion()
-                                        .name()
+                                        .simpleName()
                                         .regionMatches(true, 0, prefix, 0, prefix.length()))
-                        .sorted(Comparator.comparing(it -> !it.completion().name().equals(prefix)))
+                        .sorted(
+                                Comparator.comparing(
+                                        it -> !it.completion().simpleName().equals(prefix)))
                         .toList();
         listView.getItems().setAll(matches);
         listView.getSelectionModel().clearSelection();

@@ -153,9 +153,7 @@ class TypingWindowTest {
         window.typeKeys("\nreturn to(new Registry(plu");
         window.press(KeyCode.CONTROL, KeyCode.SPACE);
         awaitShown("#completions");
-        window.typeKeys("\nself.known, in.source()");
-        window.press(KeyCode.END);
-        window.typeKeys("));");
+        window.typeKeys("\nself.known, in.source())));");
         var action =
                 """
                 record Register() implements Receive<Registry, Hello> {
@@ -174,7 +172,9 @@ class TypingWindowTest {
     void newFileGetsQuickFixesAndLeadsToDefinitions() throws IOException {
         openModel();
         window.press(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.N);
-        window.typeKeys("Claims\nrecord Few(At<Join.Registry> host) implements Invariant {}");
+        window.typeKeys("Claims\nrecord Few(At<Registry> host) implements Invariant {}");
+        window.press(KeyCode.ALT, KeyCode.ENTER);
+        window.until("the qualifier", () -> window.text().contains("At<Join.Registry>"));
         window.press(KeyCode.ALT, KeyCode.ENTER);
         window.until("the stub", () -> window.text().contains("public boolean holds() {"));
         window.typeKeys("return plus(host.state().known(), host.id()).size() < 9;");
@@ -206,7 +206,7 @@ class TypingWindowTest {
         Files.writeString(
                 folder.resolve("More.java"),
                 "import dev.ironwright.protocols.*; record More(At<Join.Member> host) implements"
-                    + " Invariant {}");
+                        + " Invariant {}");
         window.await(
                 window.model().source().compilationStateProperty(),
                 CompilationState.LoadFailed.class::isInstance);

@@ -55,6 +55,11 @@ public record Completion(String name, String detail, Call call, String doc, Stri
         this(name, detail, call, "");
     }
 
+    /// Returns the name without any enclosing classes.
+    public String simpleName() {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
     /// Whether a proposal is a method, and if so whether it takes arguments.
     public enum Call {
         /// Not a method.
@@ -158,17 +163,23 @@ public record Completion(String name, String detail, Call call, String doc, Stri
                     .startingWith(typedPrefix, scope)
                     .filter(type -> !namesInScope.contains(type.getSimpleName().toString()))
                     .limit(MAX_PROPOSALS)
-                    .forEach(type -> {
-                        var qualifiedName = type.getQualifiedName().toString();
-                        proposals.put(
-                                qualifiedName,
-                                new Completion(
-                                        type.getSimpleName().toString(),
-                                        String.valueOf(type.getEnclosingElement()),
-                                        Call.NONE,
-                                        "Imports " + qualifiedName + ".",
-                                        qualifiedName));
-                    });
+                    .forEach(type -> proposals.put(type.toString(), toProposal(type)));
+        }
+
+        /// Java cannot import from the unnamed package, so its member types are qualified.
+        private Completion toProposal(TypeElement type) {
+            var qualifiedName = type.getQualifiedName().toString();
+            if (resolvedSources.task().getElements().getPackageOf(type).isUnnamed()) {
+                var described = describer.toCompletion(type, null);
+                return new Completion(
+                        qualifiedName, described.detail(), Call.NONE, described.doc());
+            }
+            return new Completion(
+                    type.getSimpleName().toString(),
+                    String.valueOf(type.getEnclosingElement()),
+                    Call.NONE,
+                    "Imports " + qualifiedName + ".",
+                    qualifiedName);
         }
 
         /// Proposes the methods of [Values] that no method in scope would hide.

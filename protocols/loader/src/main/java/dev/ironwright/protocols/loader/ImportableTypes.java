@@ -23,7 +23,7 @@ import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardLocation;
 
-/// Finds the types that a model can import: its own, and the top-level types of `java.base` and
+/// Finds the types that a model can import or qualify: its own, and the top-level types of `java.base` and
 /// the model libraries.
 record ImportableTypes(ResolvedSources resolvedSources) {
 
@@ -66,10 +66,8 @@ record ImportableTypes(ResolvedSources resolvedSources) {
                 true, className.lastIndexOf('.') + 1, namePrefix, 0, namePrefix.length());
     }
 
-    /// Returns the model's types, except those of the unnamed package, which Java cannot import.
     private Stream<TypeElement> modelTypes() {
         return resolvedSources.syntaxTreesByFile().values().stream()
-                .filter(unit -> unit.getPackageName() != null)
                 .flatMap(unit ->
                         unit.getTypeDecls().stream()
                                 .map(declaration -> new TreePath(new TreePath(unit), declaration)))

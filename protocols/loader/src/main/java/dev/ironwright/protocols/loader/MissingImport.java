@@ -17,7 +17,8 @@ import java.util.Optional;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.type.TypeKind;
 
-/// An unknown name that an import would resolve. For internal use; this type is not public API.
+/// An unknown name that an import or a qualifier would resolve. For internal use; this type is
+/// not public API.
 ///
 /// @param candidates one proposal for each possible import
 public record MissingImport(int nameEnd, List<Completion> candidates) {
@@ -47,7 +48,9 @@ public record MissingImport(int nameEnd, List<Completion> candidates) {
     private static MissingImport of(String name, int nameEnd, List<Completion> proposals) {
         var proposalsByImport = new LinkedHashMap<String, Completion>();
         for (var proposal : proposals) {
-            if (proposal.name().equals(name) && !proposal.requiredImport().isEmpty()) {
+            if (proposal.name().endsWith("." + name)) {
+                proposalsByImport.putIfAbsent(proposal.name(), proposal);
+            } else if (proposal.name().equals(name) && !proposal.requiredImport().isEmpty()) {
                 proposalsByImport.putIfAbsent(proposal.requiredImport(), proposal);
             }
         }

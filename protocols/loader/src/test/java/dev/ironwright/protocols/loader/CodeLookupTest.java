@@ -112,6 +112,20 @@ class CodeLookupTest {
                 lookUp(MissingImport::near, "class A { int plus() { return |plus(1); } }"));
     }
 
+    @Test
+    void memberTypeOfTheUnnamedPackageIsQualified() {
+        assertEquals(
+                "Shop.Shelf",
+                lookUp(Completion::at, "record R(At<Sh|> host) {}").stream()
+                        .filter(it -> it.simpleName().equals("Shelf"))
+                        .findFirst()
+                        .orElseThrow()
+                        .name());
+        var fix = lookUp(MissingImport::near, "record R(Shelf shelf) {}|").orElseThrow();
+        assertEquals(
+                List.of("Shop.Shelf"), fix.candidates().stream().map(Completion::name).toList());
+    }
+
     private static String importFor(String text) {
         return lookUp(MissingImport::near, text)
                 .orElseThrow()
