@@ -3,6 +3,7 @@ package dev.ironwright.workbench.claims;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.CodeWrapping;
 import dev.ironwright.workbench.controls.CopyableTextField;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
@@ -20,16 +21,11 @@ import javafx.scene.layout.Priority;
 import org.kordamp.ikonli.feather.Feather;
 
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /// Renders one report line, with a button that opens its trace if it has one.
 public final class ReportLineView extends HBox {
 
     private static final int MAX_UNWRAPPED_CELL_LENGTH = 24;
-    private static final int CONTINUATION_INDENT = 8;
-
-    /// The width of a character in the code font, relative to its size.
-    private static final double CODE_CHARACTER_WIDTH = 0.6;
 
     /// @param openTrace shows its trace
     public ReportLineView(ReportLine line, Consumer<DisplayedTrace> openTrace) {
@@ -84,39 +80,9 @@ public final class ReportLineView extends HBox {
     private static Label createCodeLabel(ReportLine line) {
         var label = createLabel(line, "why-code");
         if (line.text().contains("\n")) {
-            label.widthProperty()
-                    .subscribe(width -> {
-                        double textWidth =
-                                width.doubleValue()
-                                        - label.getInsets().getLeft()
-                                        - label.getInsets().getRight();
-                        int columnCount =
-                                (int)
-                                                (textWidth
-                                                        / (label.getFont().getSize()
-                                                                * CODE_CHARACTER_WIDTH))
-                                        - 1;
-                        label.setText(
-                                line.text()
-                                        .lines()
-                                        .map(it -> wrapIndented(it, columnCount))
-                                        .collect(Collectors.joining("\n")));
-                    });
+            CodeWrapping.install(label);
         }
         return label;
-    }
-
-    private static String wrapIndented(String line, int columnCount) {
-        var indent = " ".repeat(line.length() - line.stripLeading().length() + CONTINUATION_INDENT);
-        var wrapped = new StringBuilder();
-        var rest = line;
-        while (rest.length() > columnCount
-                && rest.lastIndexOf(' ', columnCount) > indent.length()) {
-            int end = rest.lastIndexOf(' ', columnCount);
-            wrapped.append(rest, 0, end).append('\n');
-            rest = indent + rest.substring(end).stripLeading();
-        }
-        return wrapped + rest;
     }
 
     private static Node createTableGrid(DocumentBlock.Table table) {

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.course;
 
+import dev.ironwright.workbench.controls.CodeWrapping;
+
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
@@ -104,10 +106,14 @@ final class MarkdownView extends VBox {
         return grid;
     }
 
-    private static TextFlow createCode(String code) {
-        var flow = new TextFlow(createText(code.stripTrailing(), List.of("markdown-code")));
-        flow.getStyleClass().add("markdown-block");
-        return flow;
+    private static Label createCode(String code) {
+        var label = new Label(code.stripTrailing());
+        label.getStyleClass().addAll("markdown-block", "markdown-code");
+        label.setWrapText(true);
+        label.setMinHeight(Label.USE_PREF_SIZE);
+        label.setMaxWidth(Double.MAX_VALUE);
+        CodeWrapping.install(label);
+        return label;
     }
 
     private TextFlow createFlow(Node block, String styleClass) {
