@@ -62,9 +62,16 @@ class MovedFilesTest {
                 "--scenario",
                 folder.resolve("b.scenario"));
         assertSucceeds("scenario", folder.resolve("b.scenario"));
-        for (var name : List.of("a.itf.json", "a.scenario")) {
-            assertFalse(Files.readString(moved.resolve(name)).contains(folder.toString()), name);
-        }
+        assertFalse(Files.readString(moved.resolve("a.scenario")).contains(folder.toString()));
+    }
+
+    @Test
+    void traceThatMovesAloneStillFindsItsModel() throws IOException {
+        var mine = DoorModel.writeTo(folder.resolve("mine"));
+        var trace = mine.resolve("a.itf.json");
+        run("check", mine, "--trace", trace);
+        var mail = Files.createDirectories(folder.resolve("mail/inbox"));
+        assertSucceeds("trace", Files.move(trace, mail.resolve("a.itf.json")));
     }
 
     @Test

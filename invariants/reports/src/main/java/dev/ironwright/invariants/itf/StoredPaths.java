@@ -51,12 +51,8 @@ public final class StoredPaths {
         var metadata = copy.getAsJsonObject("#meta");
         var modelName = metadata.get("model").getAsString();
         var relativeName = relativeName(modelName);
-        if (relativeName.isPresent()) {
-            metadata.addProperty("modelPath", relativeName.get());
-            if (new File(modelName).isAbsolute()) {
-                metadata.addProperty("model", asPath(new File(modelName).getName()));
-            }
-        }
+        // The name stays as it was given, for a trace that moves without its model.
+        relativeName.ifPresent(it -> metadata.addProperty("modelPath", it));
         if (metadata.get("classPath") instanceof JsonArray entries) {
             // A library outside the folder that holds both the trace and the model stays behind.
             long projectLevels = levelsUp(relativeName.orElse(""));
