@@ -40,7 +40,6 @@ public final class ClaimActions {
     private final WindowState workbench;
     private final BooleanBinding canCheck;
     private final BooleanBinding isSourceEditable;
-    private final List<Suggestion> pendingLemmas = new ArrayList<>();
 
     public ClaimActions(WindowState workbench) {
         this.workbench = workbench;
@@ -206,16 +205,12 @@ public final class ClaimActions {
             claimsPage
                     .proof()
                     .showError(
-                            "The model does not compile. Fix it on the Model page, and click Insert"
+                            "The model has errors. Fix them on the Model page, and click Insert"
                                     + " again.");
             return;
         }
-        // Only the last callback waits for a compilation, so it inserts for earlier clicks too.
-        if (!(state instanceof CompilationState.Compiling)) {
-            pendingLemmas.clear();
-        }
-        pendingLemmas.addAll(suggestions);
-        var lemmas = Values.map(pendingLemmas, Suggestion::toLemma);
+
+        var lemmas = Values.map(suggestions, Suggestion::toLemma);
         boolean areProofOnly =
                 claimsPage
                         .proof()
@@ -227,7 +222,6 @@ public final class ClaimActions {
     }
 
     private void insert(Loaded model, List<InferredLemma> lemmas, boolean areProofOnly) {
-        pendingLemmas.clear();
         var span = LemmaInserter.of(model).orElseThrow().protocolSpan();
         var openFile =
                 source.openFilesProperty().get().stream()

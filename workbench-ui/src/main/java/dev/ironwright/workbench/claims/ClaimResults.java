@@ -32,6 +32,8 @@ final class ClaimResults {
     /// The complete proofs of the loaded model, which refer to its classes and are not stored.
     private Map<String, ClaimEvidence.Proof> loadedProofs = Map.of();
 
+    private String searchedVersion = "";
+
     record Result(ClaimStatus status, ResultInputs inputs) {}
 
     /// The part of a [ClaimEvidence] that counts against a version, with any settings.
@@ -66,7 +68,7 @@ final class ClaimResults {
         }
     }
 
-    /// @param isLoaded whether the evidence comes from the classes that are loaded now
+    /// @param isLoaded whether the evidence comes from the version that is loaded now
     void addEvidence(String version, boolean isLoaded, UnaryOperator<ClaimEvidence> update) {
         var evidence = update.apply(evidenceOf(version, loadedProofs));
         failuresByVersion.put(
@@ -78,6 +80,11 @@ final class ClaimResults {
         }
     }
 
+    /// Keeps the failures of the Search page's version, because they qualify its verdict.
+    void setSearchedVersion(String version) {
+        searchedVersion = version;
+    }
+
     /// Forgets the evidence that no result needs once this version is loaded.
     void startVersion(String version) {
         loadedProofs = Map.of();
@@ -85,6 +92,7 @@ final class ClaimResults {
                 .keySet()
                 .removeIf(other ->
                         !other.equals(version)
+                                && !other.equals(searchedVersion)
                                 && Stream.concat(
                                                 searches.values().stream(),
                                                 proofs.values().stream())

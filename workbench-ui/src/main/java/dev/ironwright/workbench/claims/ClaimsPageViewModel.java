@@ -202,12 +202,10 @@ public final class ClaimsPageViewModel {
                 .flatMap(ClaimCatalog.Entry::source);
     }
 
-    /// Adds the result of an analysis, unless it belongs to another model or version.
+    /// Adds the result of an analysis to its version, which may be current again later.
     public void addEvidence(Loaded model, UnaryOperator<ClaimEvidence> update) {
-        if (isLoaded(model)) {
-            results.addEvidence(version, true, update);
-            refreshAndSave();
-        }
+        results.addEvidence(versionOf(model), isCurrentVersion(model), update);
+        refreshAndSave();
     }
 
     /// Starts a proof of the current model.
@@ -222,7 +220,7 @@ public final class ClaimsPageViewModel {
         results.addProofs(output.addEvidence().apply(ClaimEvidence.NONE), task.inputs());
         results.addEvidence(
                 task.inputs().version(),
-                isLoaded(task.subject().loadedModel()),
+                isCurrentVersion(task.subject().loadedModel()),
                 output.addEvidence());
         refreshAndSave();
         selectOneOf(row -> output.result().failedClaims().contains(row.name()));
@@ -242,10 +240,12 @@ public final class ClaimsPageViewModel {
             return;
         }
         boolean isFirstVersion = catalog.model().isEmpty();
-        cancel();
         proof.showError("");
-        version = store.fingerprintOf(model).orElseGet(() -> UUID.randomUUID().toString());
-        results.startVersion(version);
+        if (!isCurrentVersion(model)) {
+            cancel();
+            version = versionOf(model);
+            results.startVersion(version);
+        }
         catalog.setModel(model);
         refresh();
         if (isFirstVersion) {
@@ -320,6 +320,17 @@ public final class ClaimsPageViewModel {
         return findings.getOrDefault(claimName, ClaimFinding.UNCHECKED);
     }
 
+    private String versionOf(Loaded model) {
+        return isLoaded(model)
+                ? version
+                : store.fingerprintOf(model).orElseGet(() -> UUID.randomUUID().toString());
+    }
+
+    /// Returns whether the model has the sources and libraries of the current one.
+    public boolean isCurrentVersion(Loaded model) {
+        return versionOf(model).equals(version);
+    }
+
     private boolean isLoaded(Loaded model) {
         return catalog.model().filter(model::equals).isPresent();
     }
@@ -333,7 +344,9 @@ public final class ClaimsPageViewModel {
 
     /// Updates all claims from a completed search.
     public void applyResult(ConfiguredModel subject, LivenessReport result) {
-        if (!isLoaded(subject.loadedModel())) {
+        results.setSearchedVersion(versionOf(subject.loadedModel()));
+        if (!isCurrentVersion(subject.loadedModel())) {
+            addEvidence(subject.loadedModel(), it -> it.withSearch(result));
             return;
         }
         var evidence = new SearchEvidence(subject, result, result.report().census().elapsed());
@@ -396,12 +409,11 @@ public final class ClaimsPageViewModel {
     }
 
     private void onTaskDone(CheckTask task, SearchEvidence evidence) {
-        if (isLoaded(task.subject().loadedModel())) {
+        if (isCurrentVersion(task.subject().loadedModel())) {
             task.claimNames()
                     .forEach(it -> addFinding(it, ClaimFinding.of(it, evidence), taskInputs));
-            addEvidence(
-                    task.subject().loadedModel(), it -> it.withSearch(evidence.livenessReport()));
         }
+        addEvidence(task.subject().loadedModel(), it -> it.withSearch(evidence.livenessReport()));
         pendingTasks.removeIf(queued ->
                 queued.claimNames().stream().noneMatch(it -> findingOf(it).needsSeparateSearch()));
         startNextTask();
@@ -427,7 +439,8 @@ public final class ClaimsPageViewModel {
                                     row,
                                     finding,
                                     finding.evidence()
-                                            .filter(it -> isLoaded(it.subject().loadedModel()))
+                                            .filter(it ->
+                                                    isCurrentVersion(it.subject().loadedModel()))
                                             .isPresent());
                         },
                         explanation::clear);

@@ -17,8 +17,10 @@ import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 
 /// Opens, saves and compiles the model in the editor, and detects external changes to its
@@ -39,7 +41,7 @@ public final class SourceViewModel {
     private Optional<ModelInputs> loadedInputs = Optional.empty();
     private DiskState polledState = DiskState.NONE;
     private Runnable onInputsChanged = () -> {};
-    private Optional<Consumer<Loaded>> pendingOnModelReady = Optional.empty();
+    private final Queue<Consumer<Loaded>> pendingOnModelReady = new ArrayDeque<>();
     private final CodeAssistance codeAssistance;
 
     /// Periodic polls wait for these, so that they never supersede the check for a user's command.
@@ -122,7 +124,7 @@ public final class SourceViewModel {
     /// Opens a model by its name, file, folder or jar, discarding unsaved edits.
     public void openModel(String modelToLoad) {
         isOpening.set(true);
-        pendingOnModelReady = Optional.empty();
+        pendingOnModelReady.clear();
         modelNameOrPath.set(modelToLoad);
         setLoadedState(DiskState.NONE);
         compile(
@@ -197,10 +199,19 @@ public final class SourceViewModel {
     }
 
     private void runPendingCallback() {
-        var onModelReady = pendingOnModelReady;
-        pendingOnModelReady = Optional.empty();
-        if (compilationState.get() instanceof CompilationState.Ready) {
-            onModelReady.ifPresent(this::withCurrentModel);
+        var state = compilationState.get();
+        if (state instanceof CompilationState.LoadFailed) {
+            pendingOnModelReady.clear();
+        } else if (state instanceof CompilationState.Ready && !pendingOnModelReady.isEmpty()) {
+            withCurrentModel(_ -> runWaitingCallbacks());
+        }
+    }
+
+    /// Stops if a callback edits the model, because the others need the next compilation.
+    private void runWaitingCallbacks() {
+        while (!pendingOnModelReady.isEmpty()
+                && compilationState.get() instanceof CompilationState.Ready(var model)) {
+            pendingOnModelReady.remove().accept(model);
         }
     }
 
@@ -281,7 +292,7 @@ public final class SourceViewModel {
     /// `onModelReady`. Does not call `onModelReady` if there is a conflict or a compilation error.
     public void withCurrentModel(Consumer<Loaded> onModelReady) {
         if (compilationState.get() instanceof CompilationState.Compiling) {
-            pendingOnModelReady = Optional.of(onModelReady);
+            pendingOnModelReady.add(onModelReady);
             return;
         }
         if (openFiles.hasUnsavedChangesProperty().get()) {
@@ -290,12 +301,14 @@ public final class SourceViewModel {
         }
         checkDiskForChanges(changedOnDisk -> {
             if (openFiles.showConflict()) {
+                pendingOnModelReady.clear();
                 return;
             }
             if (changedOnDisk || optimizes != wasLoadedOptimized) {
                 reload(onModelReady);
             } else {
                 compilationState.get().compiledModel().ifPresent(onModelReady);
+                runWaitingCallbacks();
             }
         });
     }
@@ -350,7 +363,7 @@ public final class SourceViewModel {
                 },
                 failure -> {
                     var _ = finishWrite();
-                    pendingOnModelReady = Optional.empty();
+                    pendingOnModelReady.clear();
                     compilationState.set(previousState);
                     threads.failureHandler().accept(failure);
                 });
@@ -371,14 +384,14 @@ public final class SourceViewModel {
         if (wasWritten) {
             onWritten.run();
         } else if (openFiles.showConflict()) {
-            pendingOnModelReady = Optional.empty();
+            pendingOnModelReady.clear();
         } else {
             writeEdits(onWritten);
         }
     }
 
     private void reportLoadFailure(Throwable failure) {
-        pendingOnModelReady = Optional.empty();
+        pendingOnModelReady.clear();
         compilationState.set(new CompilationState.LoadFailed(String.valueOf(failure.getMessage())));
         threads.failureHandler().accept(failure);
     }

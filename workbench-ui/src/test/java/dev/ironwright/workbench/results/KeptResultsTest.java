@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.Banner;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Edits a model as another editor would, and restarts the window's view model.
@@ -263,6 +265,45 @@ class KeptResultsTest {
         assertFalse(messages().isEmpty());
         assertTrue(
                 messages().stream().allMatch(it -> it.startsWith(expected)), messages()::toString);
+    }
+
+    @Test
+    void violationOfAReplacedVersionCountsWhenThatVersionReturns() throws IOException {
+        var source = SOURCE.replace("@Default(\"2\")", "@Default(\"1\")");
+        check(source);
+        var searched = window.searchRun().stateProperty().get().searchedModel().orElseThrow();
+        save(FIXED);
+        window.claims()
+                .addEvidence(
+                        searched.loadedModel(),
+                        it -> it.withViolation("Once", searched.instance()));
+        window.claimActions().checkAllClaims();
+        settle();
+        assertEquals(List.of(), window.claims().evidenceProperty().get().failures());
+
+        save(FIXED + "// comment");
+        save(source);
+        assertTrue(banner().headline().contains("Known failure"), banner()::toString);
+    }
+
+    @Test
+    void savingUnchangedTextKeepsTheProofForAnExport() throws IOException {
+        open(FIXED.replace("total < 2", "total < 2 || bank.state().total >= 2"));
+        window.claimActions().startProof(ProofMethod.PROVE);
+        settle();
+        window.source().saveAndCompile();
+        settle();
+        assertTrue(window.claims().evidenceProperty().get().proofs().containsKey("Once"));
+    }
+
+    @Test
+    void commandsThatWaitForACompilationAllRunInOrder() throws IOException {
+        open(SOURCE);
+        var commands = new ArrayList<Integer>();
+        window.source().saveAndCompile();
+        List.of(1, 2, 3).forEach(it -> window.source().withCurrentModel(_ -> commands.add(it)));
+        settle();
+        assertEquals(List.of(1, 2, 3), commands);
     }
 
     private void check(String source) throws IOException {

@@ -12,6 +12,7 @@ import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -88,11 +89,12 @@ public record Verification(
     static Verification of(
             Loaded loaded, LivenessReport search, ClaimEvidence evidence, ServerCoverage coverage) {
         var claims = new ArrayList<VerifiedClaim>();
-        var theorem =
-                evidence.proofs().values().stream()
-                        .flatMap(it -> it.report().findings().theorem().stream())
-                        .distinct()
-                        .toList();
+        // The proofs may come from different compilations of the same sources.
+        var theoremByName = new LinkedHashMap<String, ClaimType>();
+        for (var proof : evidence.proofs().values()) {
+            proof.report().findings().theorem().forEach(it -> theoremByName.put(it.name(), it));
+        }
+        var theorem = List.copyOf(theoremByName.values());
         var proofOnlyClaims =
                 Values.filter(theorem, it -> loaded.model().claim(it.name()).isEmpty());
         var listed =
