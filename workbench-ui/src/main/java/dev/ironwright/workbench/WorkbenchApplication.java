@@ -79,6 +79,10 @@ public final class WorkbenchApplication extends Application {
         resultStore = Optional.of(viewModel.store());
         WorkbenchApp.launchedCourse().ifPresent(viewModel.course()::install);
         var choosers = new PlatformChoosers(stage, addressOpener(threads));
+        viewModel
+                .source()
+                .saveLocationProperty()
+                .subscribe(it -> it.ifPresent(choosers::startBeside));
         var workbench = new Workbench(viewModel, choosers, appearance);
         var scene = new Scene(workbench.root());
         workbench.installOnScene(scene);

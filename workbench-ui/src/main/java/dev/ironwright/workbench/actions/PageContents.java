@@ -3,17 +3,17 @@ package dev.ironwright.workbench.actions;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.internal.summary.SummaryBuilder;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.document.ModelSummary;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
-import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.workbench.claims.SearchEvidence;
+import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.state.WindowState;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -29,12 +29,21 @@ record PageContents(WindowState workbench) {
         return claims.proof().currentReport().isPresent()
                 || claims.rowsProperty().get().stream()
                         .anyMatch(row -> row.status().verdict() != ClaimVerdict.NOT_CHECKED)
-                || latestSearch().isPresent();
+                || latestSearch().isPresent()
+                || restoredSearch().isPresent();
     }
 
-    /// Returns the latest finished search, if it is of the current version.
+    private Optional<Banner> restoredSearch() {
+        return workbench.searchRun().stateProperty().get() instanceof RunState.Restored(var stored)
+                        && !workbench.searchRun().resultOutdatedProperty().get()
+                ? Optional.of(stored.banner())
+                : Optional.empty();
+    }
+
+    /// Returns the latest finished search, unless it is outdated.
     private Optional<RunState.Finished> latestSearch() {
         return workbench.searchRun().stateProperty().get() instanceof RunState.Finished it
+                        && !workbench.searchRun().resultOutdatedProperty().get()
                         && isCurrent(it.configuredModel().loadedModel())
                 ? Optional.of(it)
                 : Optional.empty();
@@ -42,24 +51,18 @@ record PageContents(WindowState workbench) {
 
     /// Returns whether a model is the version to which the window's results belong.
     boolean isCurrent(Loaded model) {
-        return workbench
-                .claims()
-                .currentModel()
-                .filter(it -> it.equals(model) || hasSameCode(it, model))
-                .isPresent();
+        return !workbench.source().hasUnsavedChangesProperty().get()
+                && workbench.searchResults().isCompiledVersion(model)
+                && (workbench.claims().isCurrentVersion(model) || hasOnlySources(model));
     }
 
-    /// Classes and libraries cannot be compared, because they may have been rebuilt in place.
-    private static boolean hasSameCode(Loaded first, Loaded second) {
-        return first.name().equals(second.name())
-                && Loader.classPath(first.model()).isEmpty()
-                && Loader.classPath(second.model()).isEmpty()
-                && !textsOf(first).isEmpty()
-                && textsOf(first).equals(textsOf(second));
-    }
-
-    private static List<String> textsOf(Loaded model) {
-        return model.sources().files().stream().map(SourceFile::text).sorted().toList();
+    /// The model of a trace file has no fingerprint, so only its text can be compared.
+    private boolean hasOnlySources(Loaded model) {
+        var current = workbench.claims().currentModel().orElseThrow();
+        return model.name().equals(current.name())
+                && !model.sources().files().isEmpty()
+                && Loader.classPath(model.model()).isEmpty()
+                && Loader.classPath(current.model()).isEmpty();
     }
 
     /// Passes on the task that summarizes the current results without a trace.
@@ -110,6 +113,14 @@ record PageContents(WindowState workbench) {
         latestSearch()
                 .filter(it -> it.configuredModel().prefixTrace().isEmpty())
                 .ifPresent(it -> summary.addSearch(it.report()));
+        restoredSearch().ifPresent(it -> addRemarks(it, summary));
         return summary;
+    }
+
+    private static void addRemarks(Banner search, SummaryBuilder summary) {
+        if (search.severity() != Severity.GOOD) {
+            summary.addRemark(new Sentence(search.severity(), "Check of ", search.headline()));
+        }
+        search.warnings().lines().forEach(it -> summary.addRemark(Sentence.caution("", it)));
     }
 }

@@ -1,20 +1,16 @@
 package dev.ironwright.workbench.actions;
 
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.itf.ItfFile;
-import dev.ironwright.invariants.itf.ItfReplay;
 import dev.ironwright.invariants.itf.ItfWriter;
 import dev.ironwright.invariants.itf.StoredPaths;
 import dev.ironwright.invariants.itf.TraceInterventions;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.itf.TraceOrigin;
-import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.ExportResult;
 import dev.ironwright.invariants.report.diagram.ExportableTrace;
 import dev.ironwright.invariants.report.diagram.FileFormats;
-import dev.ironwright.protocols.loader.internal.source.InputFileKind;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.workbench.explore.ExploreViewModel;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
@@ -36,20 +32,18 @@ import dev.ironwright.workbench.trace.sequence.CondensedSequence;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /// Exports the displayed trace, and opens saved traces by replaying them against their model.
 public final class TraceFiles {
 
     private final WindowState workbench;
     private final ModelSwitcher switcher;
-    private final BackendServices.ModelLoader modelOpener;
+    private final TraceReader reader;
     private final ExportWriter fileOutputs;
     private final Threads threads;
     private final PageContents pageContents;
@@ -60,7 +54,7 @@ public final class TraceFiles {
             BackendServices.ModelLoader modelOpener,
             Threads threads) {
         this.workbench = workbench;
-        this.modelOpener = modelOpener;
+        reader = new TraceReader(modelOpener);
         this.switcher = switcher;
         fileOutputs = workbench.fileOutputs();
         this.threads = threads;
@@ -74,6 +68,7 @@ public final class TraceFiles {
                 workbench.claims().rowsProperty(),
                 workbench.claims().proof().resultProperty(),
                 workbench.searchRun().stateProperty(),
+                workbench.searchRun().resultOutdatedProperty(),
                 workbench.pageProperty(),
                 workbench.trace().displayedTraceProperty(),
                 workbench.explore().positionChangeCountProperty());
@@ -290,7 +285,7 @@ public final class TraceFiles {
     /// Opens a trace file and its model, replaying the trace to validate it.
     public void open(Path file) {
         threads.submit(
-                () -> readAndReplay(file),
+                () -> reader.read(file),
                 displayedTrace -> {
                     if (!displayedTrace
                             .configuredModel()
@@ -307,46 +302,8 @@ public final class TraceFiles {
     /// Compares the displayed trace with the one in a file.
     public void compareWithFile(Path file) {
         threads.submit(
-                () -> readAndReplay(file),
+                () -> reader.read(file),
                 workbench.trace()::compareWith,
                 workbench.notices()::reportError);
-    }
-
-    private DisplayedTrace readAndReplay(Path file) throws IOException {
-        var storedTrace = ItfFile.read(InputFileKind.TRACE.read(file), file);
-        var modelNameOrPath =
-                storedTrace
-                        .modelName()
-                        .orElseThrow(() ->
-                                new IllegalArgumentException(
-                                        file
-                                                + " does not name its model. Open a trace"
-                                                + " saved by Ironwright."));
-        var loadedModel = modelOpener.open(modelNameOrPath, storedTrace.classPath());
-        var instance = storedTrace.instantiate(loadedModel.model());
-        if (!(new ItfReplay(instance).replay(storedTrace.trace())
-                instanceof ItfReplay.ReplayResult.Accepted(var trace))) {
-            throw new IllegalArgumentException(
-                    ("The model %s cannot replay this trace. Run ./ironwright trace %s"
-                                    + " to find the mismatch.")
-                            .formatted(modelNameOrPath, file));
-        }
-        var subject =
-                new ConfiguredModel(
-                        modelNameOrPath,
-                        loadedModel,
-                        instance,
-                        Plan.DEFAULT,
-                        new CommandLineBuilder("trace").addArgument(file.toString()).toString());
-        var verdictText = storedTrace.recordedVerdict().orElse("");
-        return new DisplayedTrace(
-                subject,
-                trace,
-                TraceOutcome.of(verdictText.split(" ", 2)[0]),
-                verdictText.isEmpty() ? String.valueOf(file.getFileName()) : verdictText,
-                "",
-                Optional.empty(),
-                storedTrace.loopStartIndex().map(OptionalInt::of).orElseGet(OptionalInt::empty),
-                storedTrace.manualExecution(instance, trace).map(InjectedFaults::of));
     }
 }

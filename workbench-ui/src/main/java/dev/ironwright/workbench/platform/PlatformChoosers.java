@@ -29,6 +29,7 @@ public final class PlatformChoosers implements FileChoosers {
     private final Window ownerWindow;
     private final Consumer<String> openInBrowser;
     private Optional<File> lastFolder = Optional.empty();
+    private Optional<File> modelFolder = Optional.empty();
 
     /// The temporary folder with the HTML manual, once it has been written.
     private Optional<Path> manualFolder = Optional.empty();
@@ -37,6 +38,12 @@ public final class PlatformChoosers implements FileChoosers {
     public PlatformChoosers(Window ownerWindow, Consumer<String> openInBrowser) {
         this.ownerWindow = ownerWindow;
         this.openInBrowser = openInBrowser;
+    }
+
+    /// Lets file dialogs start in the folder of a model, until the user chooses another.
+    public void startBeside(Path model) {
+        var file = model.toAbsolutePath().toFile();
+        modelFolder = Optional.ofNullable(file.isDirectory() ? file : file.getParentFile());
     }
 
     @Override
@@ -136,7 +143,8 @@ public final class PlatformChoosers implements FileChoosers {
 
     @Override
     public Optional<Path> chooseTraceSaveFile(String suggestedName) {
-        var chooser = saveChooser("Save the trace", suggestedName, FileFormats.TRACE_FORMATS);
+        var chooser =
+                saveChooser("Export the trace or result", suggestedName, FileFormats.TRACE_FORMATS);
         chooser.getExtensionFilters()
                 .add(
                         extensionFilter(
@@ -207,7 +215,10 @@ public final class PlatformChoosers implements FileChoosers {
     private FileChooser fileChooser(String title) {
         var chooser = new FileChooser();
         chooser.setTitle(title);
-        lastFolder.filter(File::isDirectory).ifPresent(chooser::setInitialDirectory);
+        lastFolder
+                .or(() -> modelFolder)
+                .filter(File::isDirectory)
+                .ifPresent(chooser::setInitialDirectory);
         return chooser;
     }
 

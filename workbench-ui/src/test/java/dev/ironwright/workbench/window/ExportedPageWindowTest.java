@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.workbench.run.RunState;
+import dev.ironwright.workbench.services.FileSettings;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.input.KeyCode;
 
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +78,38 @@ class ExportedPageWindowTest {
             var old = export(window, "old.html");
             assertTrue(old.contains("count != 2") && old.contains(">violated<"));
             assertFalse(old.contains("Proved") || old.contains(">proved<"));
+
+            Files.writeString(source, MODEL.replace("< bounds.guests", "< 1"));
+            Fx.run(() -> window.model().open(folder.resolve("bug.itf.json").toString()));
+            var prefix =
+                    window.await(
+                            window.model().trace().displayedTraceProperty(),
+                            it -> it.isPresent() && it.get().title().endsWith("stopped at step 3"));
+            assertTrue(prefix.orElseThrow().violationDetail().contains("is full"));
+        }
+    }
+
+    @Test
+    void restoredSearchKeepsItsVerdictOnThePage(@TempDir Path config) throws Exception {
+        Files.writeString(
+                folder.resolve("Door.java"),
+                MODEL.replace("!= 2", ">= 0").replace(".mayStop()", ""));
+        var settings = new FileSettings(config.resolve("settings"), Assertions::fail);
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768, settings)) {
+            window.open(folder.toString());
+            window.press(KeyCode.F5);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
+            window.model().store().flush();
+        }
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768, settings)) {
+            window.open(folder.toString());
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Restored.class::isInstance);
+            window.await(Fx.call(window.model().traceFiles()::canSaveTrace), it -> it);
+            assertTrue(export(window, "restored.html").contains("door · Deadlock"));
         }
     }
 
@@ -90,7 +125,7 @@ class ExportedPageWindowTest {
         window.press(KeyCode.CONTROL, KeyCode.T);
         window.until(fileName, () -> Files.exists(file));
         var text = Files.readString(file);
-        assertFalse(text.contains(folder.toString()), text);
+        assertFalse(fileName.endsWith(".html") && text.contains(folder.toString()), text);
         return text;
     }
 }

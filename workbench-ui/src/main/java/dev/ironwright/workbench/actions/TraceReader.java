@@ -1,0 +1,92 @@
+package dev.ironwright.workbench.actions;
+
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.itf.ItfFile;
+import dev.ironwright.invariants.itf.ItfReplay;
+import dev.ironwright.invariants.itf.ItfReplay.RejectionReason;
+import dev.ironwright.invariants.options.CommandLineBuilder;
+import dev.ironwright.invariants.report.DisabledActionSummary;
+import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.protocols.loader.internal.source.InputFileKind;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.services.BackendServices;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+import dev.ironwright.workbench.trace.model.DisplayedTrace.InjectedFaults;
+import dev.ironwright.workbench.trace.model.DisplayedTrace.TraceOutcome;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Reads a trace file, and replays it for as long as its model accepts the steps.
+record TraceReader(BackendServices.ModelLoader modelOpener) {
+    DisplayedTrace read(Path file) throws IOException {
+        var storedTrace = ItfFile.read(InputFileKind.TRACE.read(file), file);
+        var modelNameOrPath =
+                storedTrace
+                        .modelName()
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        file
+                                                + " does not name its model. Open a trace"
+                                                + " saved by Ironwright."));
+        var loadedModel = modelOpener.open(modelNameOrPath, storedTrace.classPath());
+        var instance = storedTrace.instantiate(loadedModel.model());
+        var subject =
+                new ConfiguredModel(
+                        modelNameOrPath,
+                        loadedModel,
+                        instance,
+                        Plan.DEFAULT,
+                        new CommandLineBuilder("trace").addArgument(file.toString()).toString());
+        return switch (new ItfReplay(instance).replay(storedTrace.trace())) {
+            case ItfReplay.ReplayResult.Accepted(var trace) ->
+                    display(storedTrace, file, subject, trace);
+            case ItfReplay.ReplayResult.Rejected rejected -> displayPrefix(rejected, subject);
+            case ItfReplay.ReplayResult.NoMatchingInitialState _ ->
+                    throw new IllegalArgumentException(
+                            "This trace does not start in an initial state of %s. Open it with the version of the model that produced it."
+                                    .formatted(subject.name()));
+        };
+    }
+
+    private static DisplayedTrace display(
+            ItfFile storedTrace, Path file, ConfiguredModel subject, Trace trace) {
+        var instance = subject.instance();
+        var verdictText = storedTrace.recordedVerdict().orElse("");
+        return new DisplayedTrace(
+                subject,
+                trace,
+                TraceOutcome.of(verdictText.split(" ", 2)[0]),
+                verdictText.isEmpty() ? String.valueOf(file.getFileName()) : verdictText,
+                "",
+                Optional.empty(),
+                storedTrace.loopStartIndex().map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                storedTrace.manualExecution(instance, trace).map(InjectedFaults::of));
+    }
+
+    private static DisplayedTrace displayPrefix(
+            ItfReplay.ReplayResult.Rejected rejected, ConfiguredModel subject) {
+        var reason =
+                switch (rejected.reason()) {
+                    case RejectionReason.NotEnabled(var disabled) ->
+                            " is not enabled. "
+                                    + String.join(
+                                            "; ",
+                                            DisabledActionSummary.describeAsLines(
+                                                    subject.instance(), disabled));
+                    case RejectionReason.StepMismatch _, RejectionReason.StateMismatch _ ->
+                            " does not lead to the saved state.";
+                    case RejectionReason.UnknownActionOrHost _ -> " is not a step of the model.";
+                };
+        var prefix = rejected.acceptedPrefix();
+        return new DisplayedTrace(
+                subject,
+                prefix,
+                TraceOutcome.INCONCLUSIVE,
+                "replay stopped at step " + TraceTree.displayNumber(prefix.length()),
+                rejected.event().describe() + reason);
+    }
+}
