@@ -10,6 +10,7 @@ import dev.ironwright.workbench.run.BannerViewModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.run.ViolatedClaim;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
+import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.source.SourceDiagnostic;
 import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.state.ModelPaths;
@@ -71,6 +72,12 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                 workbench.source().diagnosticsProperty().get().stream()
                         .filter(it -> it.severity() == SourceDiagnostic.Severity.ERROR)
                         .count();
+        boolean lastSaveFailed =
+                workbench.source().compilationStateProperty().get()
+                        instanceof CompilationState.LoadFailed;
+        if (reason.isEmpty() && errorCount == 0 && lastSaveFailed) {
+            return "The saved version has errors. Press Ctrl+S to check your changes.";
+        }
         return reason.isEmpty() && errorCount > 0
                 ? "The model has %s: see the problems below the source."
                         .formatted(TextFormat.formatCount(errorCount, "error"))

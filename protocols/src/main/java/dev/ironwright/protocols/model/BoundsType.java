@@ -243,12 +243,18 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
         var isList = component.getType() == List.class;
         var elementType = isList ? elementTypeOf(type) : component.getType();
         var defaultAnnotation = component.getAnnotation(Default.class);
-        if (defaultAnnotation == null || !isSupportedType(elementType)) {
+        if (!isSupportedType(elementType)) {
             throw badBoundsError(
                     component,
-                    "the bound %s has no @Default, or its type %s is not supported"
-                            .formatted(component.getName(), type.getTypeName()),
-                    "Write `@Default(\"3\") int %s`; bounds are int, long, boolean, String, enums, or lists of those."
+                    "the type %s of the bound %s is not supported"
+                            .formatted(type.getTypeName(), component.getName()),
+                    "Use int, long, boolean, String, an enum, or a list of those.");
+        }
+        if (defaultAnnotation == null) {
+            throw badBoundsError(
+                    component,
+                    "the bound %s has no @Default".formatted(component.getName()),
+                    "Add its default value, as in `@Default(\"3\") int %s`."
                             .formatted(component.getName()));
         }
         var rangeAnnotation = Optional.ofNullable(component.getAnnotation(Range.class));

@@ -36,7 +36,8 @@ public record ClaimRow(
     }
 
     String kindText() {
-        return isLemma ? "lemma" : kind.displayName();
+        var kindName = kind == ClaimKind.TEMPORAL ? "liveness" : kind.displayName();
+        return isLemma ? "lemma" : kindName;
     }
 
     String verdictText() {

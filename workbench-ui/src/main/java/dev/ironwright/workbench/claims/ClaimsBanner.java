@@ -221,7 +221,7 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
                 : modelName.getValue() + ": no violation found";
     }
 
-    /// Returns the number of claims with each verdict, such as `holds 7, violated 1`.
+    /// Returns the number of claims with each verdict, such as `holds: 7 claims`.
     private static String formatVerdictCounts(List<ClaimRow> claimRows) {
         return claimRows.stream()
                 .map(row -> row.status().verdict())
@@ -231,7 +231,10 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
                                 ClaimVerdict::label, LinkedHashMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
-                .map(verdictCount -> verdictCount.getKey() + " " + verdictCount.getValue())
+                .map(verdictCount ->
+                        verdictCount.getKey()
+                                + ": "
+                                + pluralize(verdictCount.getValue().intValue(), "claim"))
                 .collect(Collectors.joining(", "));
     }
 

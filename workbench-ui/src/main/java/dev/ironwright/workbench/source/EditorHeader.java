@@ -101,7 +101,7 @@ final class EditorHeader extends HBox {
             case CompilationState.NoModel _, CompilationState.Ready _ -> "";
             case CompilationState.Compiling _ -> "compiling…";
             case CompilationState.LoadFailed _ ->
-                    viewModel.hasUnsavedChangesProperty().get() ? "" : "does not compile";
+                    viewModel.hasUnsavedChangesProperty().get() ? "" : "has errors";
         };
     }
 

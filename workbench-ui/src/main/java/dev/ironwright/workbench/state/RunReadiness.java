@@ -49,7 +49,7 @@ public record RunReadiness(
         }
         if (modelState instanceof CompilationState.LoadFailed
                 && !source.hasUnsavedChangesProperty().get()) {
-            return "The model does not compile: see the problems below the source.";
+            return "The model has errors: see the problems below the source.";
         }
         return form.validationError().get();
     }

@@ -91,12 +91,12 @@ class OtherBoundsWindowTest {
                             window.all(".table-cell").stream()
                                     .anyMatch(cell -> Nodes.containsText(cell, "is in round 4 (")));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            assertEquals("holds 1 · at rounds=3 (default 4)", window.text(".banner-detail"));
+            assertEquals("holds: 1 claim · at rounds=3 (default 4)", window.text(".banner-detail"));
             window.click("#infer-lemmas");
             var lemmas = ProofWindowTest.awaitResult(window).suggestions();
             window.screenshot("lemmas-with-known-violation");
             assertTrue(Fx.call(() -> window.shows(".banner-bad")));
-            assertTrue(window.text(".banner-detail").startsWith("violated 1 · at rounds=4"));
+            assertTrue(window.text(".banner-detail").startsWith("violated: 1 claim · at rounds=4"));
             assertTrue(Fx.call(() -> window.node("#insert-lemmas").isDisabled()));
 
             window.click(".why .open-trace");

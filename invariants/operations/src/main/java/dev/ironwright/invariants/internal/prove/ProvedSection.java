@@ -86,6 +86,7 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
         out.addHeading("Safety claims that were proved");
         out.addItems("", proofReport.provedClaims());
         out.addItems("Bounds", proofReport.parameters());
+        out.addHeading("Assumptions of the safety proof");
         proofReport.assumptions().forEach(out::addText);
     }
 

@@ -92,6 +92,10 @@ public record ClaimEvidence(
                             + scope.network().map(ClaimStatus::networkPhrase).orElse("");
             var sentence =
                     ("The claim holds in all executions " + conditions.strip()).strip() + ".";
+            var assumptions =
+                    report.assumptions().isEmpty()
+                            ? List.<String>of()
+                            : Values.prepend("The proof assumes:", report.assumptions());
             return new ClaimStatus(
                     ClaimVerdict.PROVED,
                     conditions
@@ -100,9 +104,7 @@ public record ClaimEvidence(
                                     ProvedSection.summaryOf(parameters))
                             .strip(),
                     String.join(
-                            " ",
-                            Values.prepend(
-                                    sentence, Values.concat(remarks, report.assumptions()))));
+                            " ", Values.prepend(sentence, Values.concat(remarks, assumptions))));
         }
     }
 

@@ -183,7 +183,7 @@ final class UnrelatedTypeCheck extends TreePathScanner<@Nullable Void, @Nullable
             return "Wrap the other value in Optional.of";
         }
         return hasId
-                ? "Use a host's id, as in HostId.of(Role.class, 0)"
+                ? "Use a host's id, such as HostId.of(Server.class, 1) for server1"
                 : "Use values of the same type";
     }
 
