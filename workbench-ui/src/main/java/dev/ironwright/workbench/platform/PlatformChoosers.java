@@ -144,7 +144,7 @@ public final class PlatformChoosers implements FileChoosers {
     @Override
     public Optional<Path> chooseTraceSaveFile(String suggestedName) {
         var chooser =
-                saveChooser("Export the trace or result", suggestedName, FileFormats.TRACE_FORMATS);
+                saveChooser("Save the trace or result", suggestedName, FileFormats.TRACE_FORMATS);
         chooser.getExtensionFilters()
                 .add(
                         extensionFilter(
