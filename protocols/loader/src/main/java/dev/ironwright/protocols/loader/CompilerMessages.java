@@ -17,6 +17,11 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
     /// `java.lang.` in `java.lang.String`, which the compiler leaves out on a terminal too.
     private static final Pattern PACKAGE_PREFIX = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
+    private static final Pattern PRIVATE_FIELD =
+            Pattern.compile("(\\p{Ll}\\w*) has private access");
+    private static final Pattern MEMBER_OF_WRAPPER =
+            Pattern.compile("location: variable \\S+ of type (At|Packet)<");
+
     /// Separates javac's diagnostics into errors and warnings.
     static CompilerMessages of(List<javax.tools.Diagnostic<? extends JavaFileObject>> diagnostics) {
         var errors = new ArrayList<Diagnostic>();
@@ -57,14 +62,26 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
         return Diagnostic.of(file, line, column, message + hintFor(javacDiagnostic, file));
     }
 
-    /// Returns a further line for an error that a forgotten interface or import explains, or an
-    /// empty string.
+    /// Returns a further line for an error that a forgotten interface, import or accessor explains,
+    /// or an empty string.
     private static String hintFor(javax.tools.Diagnostic<?> error, SourceFile file) {
         if (isUnresolvedMethod(error)
                 && error.getMessage(Locale.ENGLISH).contains("method with(")) {
             return "\n"
                     + "  hint: To call `with` on a record R, declare it with `implements"
                     + " Copyable<R>`.";
+        }
+        var message = PACKAGE_PREFIX.matcher(error.getMessage(Locale.ENGLISH)).replaceAll("");
+        var privateField = PRIVATE_FIELD.matcher(message);
+        if (privateField.lookingAt()) {
+            return "\n  hint: To read a record's component here, call `%s()`."
+                    .formatted(privateField.group(1));
+        }
+        var wrapper = MEMBER_OF_WRAPPER.matcher(message);
+        if (wrapper.find()) {
+            return wrapper.group(1).equals("At")
+                    ? "\n  hint: To read the host's fields, call `state()` first."
+                    : "\n  hint: To read the message's fields, call `message()` first.";
         }
         return isUnresolvedValuesMethod(error, file)
                 ? "\n  hint: Add `import static %s.*;`.".formatted(Values.class.getName())

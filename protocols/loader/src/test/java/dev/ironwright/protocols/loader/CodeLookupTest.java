@@ -126,6 +126,19 @@ class CodeLookupTest {
                 List.of("Shop.Shelf"), fix.candidates().stream().map(Completion::name).toList());
     }
 
+    @Test
+    void forgottenAccessorsGetHints() {
+        var text =
+                "record R(At<Shop.Shelf> a, Packet<?> p) { int f() { return a.state().items +"
+                        + " a.items() + p.n(); } }|";
+        var errors =
+                lookUp((files, _, _) -> EditedSources.compile(files, List.of()), text).errors();
+        var hints = List.of("call `items()`", "call `state()`", "call `message()`");
+        for (int i = 0; i < hints.size(); i++) {
+            assertTrue(errors.get(i).message().contains(hints.get(i)), errors::toString);
+        }
+    }
+
     private static String importFor(String text) {
         return lookUp(MissingImport::near, text)
                 .orElseThrow()
