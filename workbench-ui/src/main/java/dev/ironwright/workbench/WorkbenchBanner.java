@@ -76,7 +76,7 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                 workbench.source().compilationStateProperty().get()
                         instanceof CompilationState.LoadFailed;
         if (reason.isEmpty() && errorCount == 0 && lastSaveFailed) {
-            return "The saved version has errors. Press Ctrl+S to check your changes.";
+            return "The saved version has errors. Press Ctrl+S to list any that remain.";
         }
         return reason.isEmpty() && errorCount > 0
                 ? "The model has %s: see the problems below the source."

@@ -117,12 +117,19 @@ public final class RunActions {
             workbench.trace().clear();
         }
         workbench.claims().showClaims(subject.loadedModel());
+        var evidence = workbench.claims().evidenceProperty().get();
+        if (!evidence.proofs().isEmpty()) {
+            boolean provesLiveness =
+                    evidence.proofs().values().stream()
+                            .anyMatch(it -> !it.report().findings().livenessProofs().isEmpty());
+            flags.put(provesLiveness ? "--liveness" : "--prove", "");
+        }
         var commandLine =
                 workbench.form().modelCommand("generate", subject.modelNameOrPath(), flags);
         analyses.codeExport()
                 .start(
                         subject,
-                        workbench.claims().evidenceProperty().get(),
+                        evidence,
                         new CodeGeneration.OutputOptions(
                                 outputFolder, keepsEdits, false, commandLine));
     }

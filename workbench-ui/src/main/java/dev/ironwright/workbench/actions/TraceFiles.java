@@ -248,9 +248,12 @@ public final class TraceFiles {
 
     private static ExportableTrace toExecution(DisplayedTrace displayedTrace) {
         var subject = displayedTrace.configuredModel();
+        var detail = displayedTrace.violationDetail();
+        boolean hasValues = displayedTrace.outcome() == TraceOutcome.VIOLATED && !detail.isEmpty();
         return ExportableTrace.of(
                 subject.name() + " – " + displayedTrace.title(),
-                List.of(displayedTrace.violationDetail(), subject.commandLine()).stream()
+                List.of(hasValues ? "In the last state: " + detail : detail, subject.commandLine())
+                        .stream()
                         .filter(line -> !line.isEmpty())
                         .toList(),
                 displayedTrace.trace(),

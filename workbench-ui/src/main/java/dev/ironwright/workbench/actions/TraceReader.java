@@ -69,17 +69,19 @@ record TraceReader(BackendServices.ModelLoader modelOpener) {
 
     private static DisplayedTrace displayPrefix(
             ItfReplay.ReplayResult.Rejected rejected, ConfiguredModel subject) {
+        var step = rejected.event().describe();
         var reason =
                 switch (rejected.reason()) {
                     case RejectionReason.NotEnabled(var disabled) ->
-                            " is not enabled. "
+                            "Not enabled: "
                                     + String.join(
                                             "; ",
                                             DisabledActionSummary.describeAsLines(
                                                     subject.instance(), disabled));
                     case RejectionReason.StepMismatch _, RejectionReason.StateMismatch _ ->
-                            " does not lead to the saved state.";
-                    case RejectionReason.UnknownActionOrHost _ -> " is not a step of the model.";
+                            step + " does not lead to the saved state.";
+                    case RejectionReason.UnknownActionOrHost _ ->
+                            step + " is not a step of the model.";
                 };
         var prefix = rejected.acceptedPrefix();
         return new DisplayedTrace(
@@ -87,6 +89,6 @@ record TraceReader(BackendServices.ModelLoader modelOpener) {
                 prefix,
                 TraceOutcome.INCONCLUSIVE,
                 "replay stopped at step " + TraceTree.displayNumber(prefix.length()),
-                rejected.event().describe() + reason);
+                reason);
     }
 }

@@ -77,7 +77,7 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
 
     private Banner resultBanner(List<ClaimRow> rows) {
         var severity = overallSeverity(rows);
-        var counts = formatVerdictCounts(rows) + describeBounds(rows);
+        var counts = formatVerdictCounts(rows) + describeLemmas() + describeBounds(rows);
         if (severity == Severity.BAD) {
             return new Banner(severity, headline(rows), counts, "");
         }
@@ -219,6 +219,14 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
         return claimRows.stream().allMatch(row -> row.status().verdict().isSuccess())
                 ? modelName.getValue() + " satisfies all its claims within the bounds"
                 : modelName.getValue() + ": no violation found";
+    }
+
+    private String describeLemmas() {
+        var proved =
+                Values.filter(
+                        claimsPage.allRowsProperty().get(),
+                        it -> it.isLemma() && it.status().verdict() == ClaimVerdict.PROVED);
+        return proved.isEmpty() ? "" : " · " + pluralize(proved.size(), "lemma") + " proved";
     }
 
     /// Returns the number of claims with each verdict, such as `holds: 7 claims`.

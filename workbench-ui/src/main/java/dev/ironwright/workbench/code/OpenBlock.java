@@ -19,7 +19,7 @@ final class OpenBlock {
     private final int bracketOffset;
     private final String closingIndent;
 
-    /// The indentation of the first line that starts in this block.
+    /// The indentation of the first indented line that starts in this block.
     private Optional<String> contentIndent = Optional.empty();
 
     /// The offset of the unfinished statement, or -1.
@@ -65,10 +65,15 @@ final class OpenBlock {
     }
 
     private void addCodeAt(int offset) {
-        if (statementStart < 0) {
+        boolean startsStatement = statementStart < 0;
+        if (startsStatement) {
             statementStart = offset;
         }
-        if (contentIndent.isEmpty() && lineStart(text, offset) > bracketOffset) {
+        // A line that has lost its indentation is no example for the following ones.
+        boolean isUnindented =
+                bracketOffset >= 0 && contentIndent.filter(closingIndent::startsWith).isPresent();
+        if ((contentIndent.isEmpty() || (startsStatement && isUnindented))
+                && lineStart(text, offset) > bracketOffset) {
             contentIndent = Optional.of(indentAt(text, offset));
         }
     }

@@ -56,7 +56,7 @@ public final class WorkbenchViewModel extends WindowState {
         traceFiles = new TraceFiles(this, switcher, services.modelLoader(), threads);
         var replayer = new ExplorationReplayer(explore(), services.explorerFactory(), threads);
         manualExploration = new ManualExploration(this, switcher, replayer);
-        opener = new FileOpener(switcher, traceFiles, manualExploration);
+        opener = new FileOpener(switcher, traceFiles, manualExploration, notices);
         runActions = new RunActions(this, manualExploration);
         var banners = new PageBanner(this);
         pageBanner = banners.bannerBinding();

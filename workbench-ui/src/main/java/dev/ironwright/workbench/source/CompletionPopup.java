@@ -172,9 +172,7 @@ final class CompletionPopup extends VBox {
                                 it.completion()
                                         .simpleName()
                                         .regionMatches(true, 0, prefix, 0, prefix.length()))
-                        .sorted(
-                                Comparator.comparing(
-                                        it -> !it.completion().simpleName().equals(prefix)))
+                        .sorted(Comparator.comparingInt(it -> rankOf(it.completion(), prefix)))
                         .toList();
         listView.getItems().setAll(matches);
         listView.getSelectionModel().clearSelection();
@@ -184,6 +182,14 @@ final class CompletionPopup extends VBox {
         listView.scrollTo(0);
         setVisible(!matches.isEmpty());
         moveToCaret();
+    }
+
+    /// A qualified name is one of the model's own types, which precede those of the libraries.
+    private static int rankOf(Completion completion, String prefix) {
+        if (completion.simpleName().equals(prefix)) {
+            return 0;
+        }
+        return completion.name().equals(completion.simpleName()) ? 2 : 1;
     }
 
     /// Places the open popup at the caret, after the next layout.

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.window;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -59,6 +60,9 @@ class ExportedPageWindowTest {
                                     Optional::isPresent)
                             .orElseThrow();
             assertTrue(export(window, "bug.html").contains(">violated<"));
+            Fx.run(() -> window.model().open(folder.resolve("bug.html").toString()));
+            assertEquals(
+                    folder.toString(), window.model().source().modelNameOrPathProperty().get());
             assertTrue(export(window, "bug.itf.json").contains("\"modelPath\":\".\""));
 
             Files.writeString(source, MODEL.replace("!= 2", ">= 0"));
