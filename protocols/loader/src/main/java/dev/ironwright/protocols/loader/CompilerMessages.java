@@ -20,7 +20,7 @@ record CompilerMessages(List<Diagnostic> errors, List<Diagnostic> warnings) {
     private static final Pattern PRIVATE_FIELD =
             Pattern.compile("(\\p{Ll}\\w*) has private access");
     private static final Pattern MEMBER_OF_WRAPPER =
-            Pattern.compile("location: variable \\S+ of type (At|Packet)<");
+            Pattern.compile("location: .* of type (At|Packet)<");
 
     /// Separates javac's diagnostics into errors and warnings.
     static CompilerMessages of(List<javax.tools.Diagnostic<? extends JavaFileObject>> diagnostics) {
