@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -202,6 +203,12 @@ public final class RunningServer implements AutoCloseable {
     /// Returns a future that completes with the cause if the server stops on a fatal error.
     public CompletableFuture<Throwable> failure() {
         return fatalErrorFuture;
+    }
+
+    /// Runs a task on the host's thread, and then a turn of the host.
+    void execute(Consumer<HostLoop> task) {
+        var _ = transport.submit(Executors.callable(() -> task.accept(hostLoop)));
+        transport.wake();
     }
 
     /// Returns the contents of `/status.json`.
