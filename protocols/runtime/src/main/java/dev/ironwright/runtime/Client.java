@@ -160,6 +160,7 @@ public final class Client implements AutoCloseable {
     ///
     /// @throws TimeoutException if the timeout expires; the request may still be executed
     /// @throws SessionExpiredException if the servers have discarded the request's session
+    /// @throws RequestFailedException if a server rejects the request, or its action throws
     public byte[] ask(byte[] request, Duration timeout)
             throws TimeoutException, InterruptedException {
         if (connections.isOwnThread()) {
@@ -184,6 +185,9 @@ public final class Client implements AutoCloseable {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof SessionExpiredException expiredError) {
                 throw expiredError;
+            }
+            if (e.getCause() instanceof RequestFailedException failure) {
+                throw failure;
             }
             throw new IllegalStateException(
                     "the request failed: "

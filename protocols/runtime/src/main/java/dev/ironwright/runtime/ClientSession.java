@@ -30,6 +30,9 @@ public interface ClientSession {
     /// Takes over routing hints from a session whose request timed out.
     default void replace(ClientSession abandonedSession) {}
 
+    /// Suggests the server for the first request.
+    default void prefer(HostName server) {}
+
     /// Returns the message that a host receives when this session ends, if the protocol has one.
     default Optional<byte[]> farewell() {
         return Optional.empty();

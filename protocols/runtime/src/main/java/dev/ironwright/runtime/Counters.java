@@ -46,7 +46,11 @@ public final class Counters {
         /// Times that the host paused because a peer's queue was full.
         PAUSES,
         /// Times that this server gained or lost leadership.
-        LEADER_CHANGES
+        LEADER_CHANGES,
+        /// Requests that were rejected, or whose action threw.
+        REQUESTS_FAILED,
+        /// Attempts of other actions that threw.
+        ACTIONS_FAILED
     }
 
     private static final long MAX_SYNC_MICROS = 60_000_000;

@@ -55,6 +55,11 @@ final class HealthMonitor implements Transport.Listener {
         }
     }
 
+    /// Returns whether the host is the leader, and a majority of the voters is responsive.
+    boolean leadsMajority() {
+        return health.leadsMajority();
+    }
+
     /// Sends probes if they are due. Call it after the host's turns.
     void sendDueProbes() {
         long nowMillis = nowMillis();
@@ -88,7 +93,10 @@ final class HealthMonitor implements Transport.Listener {
     Map<String, Object> statusFields() {
         var fields = new LinkedHashMap<String, Object>();
         boolean isLive = nowMillis() - lastProgressMillis < Health.TIMEOUT_MILLIS;
-        var problem = isLive ? health.problem() : Optional.of("host or disk stalled");
+        var problem =
+                isLive
+                        ? hostLoop.failures().problem().or(health::problem)
+                        : Optional.of("host or disk stalled");
         fields.put("live", isLive);
         fields.put("serving", problem.isEmpty());
         problem.ifPresent(text -> fields.put("problem", text));

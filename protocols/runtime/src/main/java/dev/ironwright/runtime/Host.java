@@ -26,11 +26,39 @@ public interface Host {
     /// An encoded outgoing message and its destination.
     record Sent(HostName to, @SuppressWarnings("ArrayRecordComponent") byte[] message) {}
 
+    /// Decides which packets are requests, and learns of the actions that throw.
+    interface Supervisor {
+
+        /// Returns true if the sender is an external client.
+        boolean isClient(HostName sender);
+
+        /// Reports an action that threw, after its step was undone.
+        ///
+        /// @param action the action's name, or `for` and the type of the message that it received
+        /// @param isRequest whether a client or the application learns of the failure
+        void actionThrew(String action, Throwable cause, boolean isRequest);
+    }
+
     /// Delivers a packet to the host's receive actions. The array must not be modified
     /// afterwards.
     ///
     /// @param nowMillis the time in Unix milliseconds
+    /// @throws RequestFailedException if a [supervised][#supervise] host rejects a client's packet
     Reception receive(HostName sender, byte[] message, long nowMillis);
+
+    /// Tries an action that the embedding application triggers.
+    ///
+    /// @param action the action and its arguments, in the encoding of this host
+    /// @return the reason why the action is disabled, or empty if it took its step
+    /// @throws RequestFailedException if the host is [supervised][#supervise], and the action threw
+    default Optional<String> call(byte[] action, long nowMillis) {
+        throw new UnsupportedOperationException("this host has no actions for applications");
+    }
+
+    /// From now on, accepts only requests from clients, and undoes the step of an action that
+    /// throws. The client's request then fails; any other such action counts as disabled. A host
+    /// that ignores this stops its server when an action throws.
+    default void supervise(Supervisor supervisor) {}
 
     /// Tries each action that needs no packet once, in a fixed order.
     ///

@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.disk.Journal;
+import dev.ironwright.runtime.internal.host.ActionFailures;
 import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.FrameQueue;
 import dev.ironwright.runtime.internal.host.Handshake;
@@ -52,6 +53,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final Counters counters;
     private final boolean toleratesLoss;
     private final HostActionRunner hostTurn;
+    private final ActionFailures failures;
     private final Map<HostName, ReliablePeerLink> linksByPeer = new HashMap<>();
     private final List<ReliablePeerLink> peerLinks = new ArrayList<>();
     private final FrameQueue serverFrameQueue;
@@ -67,8 +69,19 @@ public final class HostLoop implements Transport.Listener, Closeable {
     private final RetryFilter retryFilter;
     private final SessionExpiry sessionExpiry;
 
+    private Application application = _ -> false;
+
     private boolean isPaused;
     private @Nullable HostStoppedException fatalError;
+
+    /// The part of an [EmbeddedNode] that runs on the host's thread.
+    interface Application {
+
+        /// Called in each turn, after the host's steps. Returns true if it took further steps.
+        ///
+        /// @param isPaused whether the host must take no step
+        boolean onTurn(boolean isPaused);
+    }
 
     private HostLoop(
             HostSetup setup,
@@ -88,6 +101,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
         retryFilter = new RetryFilter(this::hasUnsentReply);
         sessionExpiry = new SessionExpiry(host, transport);
         hostTurn = new HostActionRunner(host, setup.code(), options, counters);
+        failures = new ActionFailures(host, counters, options.reports());
+        host.host.supervise(failures);
         startTimers(Map.of());
         for (var peer : host.peers()) {
             if (peer != host.selfPeer()) {
@@ -195,6 +210,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
             return TICK_MILLIS;
         }
         boolean hasMoreWork = deliverAndAct();
+        hasMoreWork |= application.onTurn(isPaused);
         reportOversizedMessages();
         limitBacklogs();
         if (!journalWriter.isWriting()) {
@@ -271,7 +287,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
             if (!retryFilter.admits(frame.source(), frame.bytes(), host.timeMillis)) {
                 counters.add(Count.CLIENT_PACKETS_DROPPED);
             } else if (host.receive(frame.source(), frame.bytes()) == Host.Reception.MALFORMED) {
-                counters.add(Count.MALFORMED);
+                counters.add(host.discardReason());
             }
         }
         counters.add(Count.CLIENT_PACKETS, deliveredCount);
@@ -429,6 +445,19 @@ public final class HostLoop implements Transport.Listener, Closeable {
 
     List<ReliablePeerLink> peerLinks() {
         return peerLinks;
+    }
+
+    void attach(Application newApplication) {
+        application = newApplication;
+    }
+
+    /// Runs a task on this thread once all steps so far are durable.
+    void whenDurable(Runnable task) {
+        journalWriter.whenDurable(task);
+    }
+
+    ActionFailures failures() {
+        return failures;
     }
 
     long incarnation() {

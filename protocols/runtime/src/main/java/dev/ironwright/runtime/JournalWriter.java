@@ -9,6 +9,8 @@ import dev.ironwright.runtime.internal.host.JournalBuffer;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -24,6 +26,8 @@ final class JournalWriter {
     private final Counters counters;
     private @Nullable CompletableFuture<?> pendingWrite;
     private long writeStartNanos;
+    private final List<Runnable> tasksAfterWrite = new ArrayList<>();
+    private final List<Runnable> tasksAfterNextWrite = new ArrayList<>();
 
     /// The step log that follows the journal, if there are both.
     private @Nullable StepLog stepLog;
@@ -45,6 +49,17 @@ final class JournalWriter {
         }
     }
 
+    /// Runs a task once all records so far are durable, and makes their write due.
+    void whenDurable(Runnable task) {
+        if (!host.journalBuffer().isEmpty()) {
+            tasksAfterNextWrite.add(task);
+        } else if (isWriting()) {
+            tasksAfterWrite.add(task);
+        } else {
+            task.run();
+        }
+    }
+
     boolean isWriting() {
         return pendingWrite != null;
     }
@@ -56,6 +71,7 @@ final class JournalWriter {
     /// Returns whether to start a write even if no output depends on it.
     boolean isWriteDue() {
         return host.journalBuffer().sizeBytes() > FLUSH_THRESHOLD_BYTES
+                || !tasksAfterNextWrite.isEmpty()
                 || (stepLog != null && stepLog.heldBytes() > maxHeldLogBytes);
     }
 
@@ -73,6 +89,8 @@ final class JournalWriter {
             return;
         }
         writeStartNanos = System.nanoTime();
+        tasksAfterWrite.addAll(tasksAfterNextWrite);
+        tasksAfterNextWrite.clear();
         if (!(journal instanceof NoJournal)) {
             host.digests.appendDigestRecords(host.journalBuffer(), host.host);
         }
@@ -101,6 +119,8 @@ final class JournalWriter {
             if (stepLog != null) {
                 stepLog.afterJournalWrite();
             }
+            tasksAfterWrite.forEach(Runnable::run);
+            tasksAfterWrite.clear();
         }
     }
 

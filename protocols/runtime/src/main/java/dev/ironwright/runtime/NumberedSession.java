@@ -116,6 +116,11 @@ public final class NumberedSession implements ClientSession {
         }
     }
 
+    @Override
+    public void prefer(HostName server) {
+        preferredServer = server;
+    }
+
     private byte[] encodeRequest(long requestNumber, byte[] request) {
         try {
             return codec.request(requestNumberOffset + requestNumber, request);

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// One server of a cluster, embedded in this process.
@@ -206,8 +207,10 @@ public final class RunningServer implements AutoCloseable {
     }
 
     /// Runs a task on the host's thread, and then a turn of the host.
-    void execute(Consumer<HostLoop> task) {
-        var _ = transport.submit(Executors.callable(() -> task.accept(hostLoop)));
+    void execute(BiConsumer<HostLoop, HealthMonitor> task) {
+        var _ =
+                transport.submit(
+                        Executors.callable(() -> task.accept(hostLoop, status.healthMonitor())));
         transport.wake();
     }
 

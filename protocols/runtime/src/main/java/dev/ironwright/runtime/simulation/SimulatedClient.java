@@ -4,6 +4,7 @@ import dev.ironwright.runtime.ClientSession;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.SessionExpiredException;
+import dev.ironwright.runtime.internal.session.RequestFailure;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,10 @@ final class SimulatedClient implements SimulatedNetwork.Node {
     private final SimulatedNetwork network;
     private final Simulation.Clients workload;
     private final List<Operation> history = new ArrayList<>();
+
+    /// The messages of the current request's latest attempt.
+    private final List<Host.Sent> attempt = new ArrayList<>();
+
     private ClientSession session;
     private byte[] currentRequest = {};
     private long invokedAtEvent;
@@ -81,6 +86,7 @@ final class SimulatedClient implements SimulatedNetwork.Node {
         currentRequest = workload.request().of(name.index(), history.size());
         invokedAtEvent = scheduler.executedEventCount();
         awaitingResponse = true;
+        attempt.clear();
         send(session.ask(currentRequest));
         scheduleRetry(history.size());
     }
@@ -90,6 +96,7 @@ final class SimulatedClient implements SimulatedNetwork.Node {
                 RETRY_MILLIS,
                 () -> {
                     if (awaitingResponse && history.size() == requestIndex) {
+                        attempt.clear();
                         send(session.askAgain());
                         scheduleRetry(requestIndex);
                     }
@@ -97,6 +104,7 @@ final class SimulatedClient implements SimulatedNetwork.Node {
     }
 
     private void send(List<Host.Sent> messages) {
+        attempt.addAll(messages);
         messages.forEach(message -> network.send(name, message.to(), message.message()));
     }
 
@@ -105,6 +113,12 @@ final class SimulatedClient implements SimulatedNetwork.Node {
 
     @Override
     public void received(HostName source, byte[] message) {
+        if (RequestFailure.isFailure(message)) {
+            if (awaitingResponse) {
+                RequestFailure.throwIfPending(source, message, attempt, false);
+            }
+            return;
+        }
         try {
             if (!sessionExpired) {
                 handleReaction(session.hear(source, message));

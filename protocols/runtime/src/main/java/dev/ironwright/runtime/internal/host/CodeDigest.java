@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Hashes the bytecode that a protocol can reach, including service providers such as a custom
@@ -75,6 +76,14 @@ public final class CodeDigest {
                     "canonicalParameter",
                     "compatibleCodeDigests",
                     "supportsKeyValueTransactions");
+
+    /// These methods of the runtime's adapters reject requests or undo failed steps. Neither is
+    /// journaled, and earlier releases lack them.
+    private static final Set<String> EXCLUDED_ADAPTER_METHODS =
+            Set.of("isRequest", "isMembershipChange", "rollBack");
+
+    private static final Pattern ADAPTER_SUPERTYPE =
+            Pattern.compile(".*/runtime/((Host)?AbstractHost|ReplicaView|HostCode)");
 
     private static final int TIMER_GUARD_LENGTH = 4;
 
@@ -161,7 +170,7 @@ public final class CodeDigest {
         for (var method : classModel.methods()) {
             var methodName = method.methodName().stringValue();
             var qualifiedMethodName = className + "." + methodName;
-            if (!className.equals(rootClassName) || !EXCLUDED_ROOT_METHODS.contains(methodName)) {
+            if (!isExcluded(classModel, methodName)) {
                 method.code()
                         .ifPresent(code ->
                                 memberDescriptions.add(
@@ -172,6 +181,16 @@ public final class CodeDigest {
                                                                 methodName, code.elementList()))));
             }
         }
+    }
+
+    private boolean isExcluded(ClassModel classModel, String methodName) {
+        if (EXCLUDED_ADAPTER_METHODS.contains(methodName)) {
+            return Stream.concat(classModel.superclass().stream(), classModel.interfaces().stream())
+                    .map(ClassEntry::asInternalName)
+                    .anyMatch(ADAPTER_SUPERTYPE.asMatchPredicate());
+        }
+        return classModel.thisClass().asInternalName().equals(rootClassName)
+                && EXCLUDED_ROOT_METHODS.contains(methodName);
     }
 
     /// Removes each `if (isDue("Action"))` of a generated host, which earlier releases lack.

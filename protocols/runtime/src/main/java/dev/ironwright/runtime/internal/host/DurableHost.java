@@ -1,11 +1,14 @@
 package dev.ironwright.runtime.internal.host;
 
+import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.Host.Reception;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.RequestFailedException;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.runtime.internal.session.RequestFailure;
 import dev.ironwright.runtime.internal.session.SessionEnvelope;
 import dev.ironwright.runtime.internal.session.SessionHost;
 
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -30,6 +34,10 @@ public final class DurableHost {
     private final JournalBuffer journalBuffer = new JournalBuffer();
     private List<Host.Sent> clientReplies = new ArrayList<>();
     private long oversizedMessageCount;
+
+    /// Whether the last packet that the host was offered was a request that failed.
+    private boolean hasRequestFailed;
+
     private Timers timers = new Timers(List.of(), 0);
 
     /// Whether running the host's actions might let it accept a packet that it just skipped.
@@ -96,7 +104,8 @@ public final class DurableHost {
         timeMillis += millis;
     }
 
-    /// Delivers a new packet, deferring it if no action accepts it.
+    /// Delivers a new packet, deferring it if no action accepts it. A request that fails is
+    /// answered, and is then discarded like a malformed one.
     public Reception receive(HostName source, byte[] message) {
         var peer = peersByName.get(source);
         var reception = tryDeliver(source, message);
@@ -127,15 +136,44 @@ public final class DurableHost {
         if (setup.code().ordered() && !isSessionFrame && deferredPackets.hasPacketFrom(source)) {
             return Reception.SKIPPED;
         }
-        var reception = host.receive(source, message, timeMillis);
+        var reception = offer(source, message);
         if (reception == Reception.SKIPPED
                 && mayHaveEnabledActions
                 && runActionRound(timers.noneExpired())) {
             // A host that handles one request at a time may now be ready for the next.
-            reception = host.receive(source, message, timeMillis);
+            reception = offer(source, message);
         }
         mayHaveEnabledActions |= reception == Reception.TAKEN;
         return reception;
+    }
+
+    private Reception offer(HostName source, byte[] message) {
+        hasRequestFailed = false;
+        try {
+            return host.receive(source, message, timeMillis);
+        } catch (RequestFailedException e) {
+            assert peer(source) == null : "only a client's packet is a request";
+            var failure = RequestFailure.encode(message, String.valueOf(e.getMessage()));
+            clientReplies.add(new Host.Sent(source, failure));
+            hasRequestFailed = true;
+            return Reception.MALFORMED;
+        }
+    }
+
+    /// Tries an action that the application triggers; see [Host#call].
+    public Optional<String> call(byte[] action) {
+        var skipReason = host.call(action, timeMillis);
+        if (skipReason.isEmpty()) {
+            journalBuffer.appendRecord(JournalRecordType.CALLED, timeMillis).putBytes(action);
+            mayHaveEnabledActions = true;
+            routeOutput();
+        }
+        return skipReason;
+    }
+
+    /// Returns the counter for the packet whose delivery has just returned `MALFORMED`.
+    public Count discardReason() {
+        return hasRequestFailed ? Count.REQUESTS_FAILED : Count.MALFORMED;
     }
 
     /// Delivers the next self-addressed message.
@@ -157,7 +195,7 @@ public final class DurableHost {
     /// Redelivers a deferred packet.
     Reception retryDeferred(int deferredIndex) {
         var packet = deferredPackets.get(deferredIndex);
-        var reception = host.receive(packet.source, packet.message, timeMillis);
+        var reception = offer(packet.source, packet.message);
         switch (reception) {
             case TAKEN -> {
                 journalBuffer

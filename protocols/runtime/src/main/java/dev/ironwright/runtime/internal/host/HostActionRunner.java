@@ -106,7 +106,7 @@ public final class HostActionRunner {
             int deferredIndex = deferredPackets.indexOf(packet);
             switch (host.retryDeferred(deferredIndex)) {
                 case TAKEN -> consumedAnyPacket = true;
-                case MALFORMED -> counters.add(Count.MALFORMED);
+                case MALFORMED -> counters.add(host.discardReason());
                 case SKIPPED -> {
                     if (hostCode.ordered()) {
                         blockedSenders.add(packet.source);

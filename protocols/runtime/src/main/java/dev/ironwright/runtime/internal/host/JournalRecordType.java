@@ -43,6 +43,8 @@ enum JournalRecordType {
     SUPERSEDED(16),
     /// Count, then each timer's action and 1 if it expired: one round of actions with timers.
     TIMED_ROUND(17),
+    /// Action and arguments: an action that the application triggered took a step.
+    CALLED(18),
     /// 4 bytes: the digest of the messages sent during this frame.
     OUTPUT_DIGEST(30),
     /// 4 bytes: the digest of the host's state.

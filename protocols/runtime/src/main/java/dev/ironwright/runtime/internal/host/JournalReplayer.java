@@ -65,6 +65,7 @@ final class JournalReplayer implements Journal.Replay {
     @Override
     public void changes(ByteBuffer journalRecords) throws IOException {
         upgrade.checkReplayAllowed();
+        durableHost.host.supervise(ActionFailures.DURING_REPLAY);
         durableHost.lastReplayedChecksum = JournalBuffer.checksum(journalRecords);
         runWithStoredHashOrder(() -> replayRecords(new ByteReader(journalRecords)));
     }
@@ -112,6 +113,7 @@ final class JournalReplayer implements Journal.Replay {
             case DEFERRED_DROPPED -> durableHost.dropDeferred(in.readVarInt());
             case ACTION_ROUNDS -> replayActionRounds(in.readVarLong());
             case TIMED_ROUND -> replayTimedRound(in);
+            case CALLED -> requireEqual(Optional.empty(), durableHost.call(in.readBytes()));
             case INCARNATION_LEARNED -> durableHost.recordIncarnation(readPeer(in), in.readLong());
             case ADMITTED -> durableHost.admitIncarnation(readPeer(in), in.readLong());
             case ACKNOWLEDGED -> durableHost.acknowledge(readPeer(in), in.readVarLong());

@@ -81,6 +81,11 @@ public final class RegisteredSession implements ClientSession {
     }
 
     @Override
+    public void prefer(HostName server) {
+        innerSession.prefer(server);
+    }
+
+    @Override
     public void suspect(HostName server) {
         innerSession.suspect(server);
     }

@@ -85,6 +85,11 @@ public final class ReliableSession implements ClientSession {
     }
 
     @Override
+    public void prefer(HostName server) {
+        innerSession.prefer(server);
+    }
+
+    @Override
     public void suspect(HostName server) {
         innerSession.suspect(server);
     }

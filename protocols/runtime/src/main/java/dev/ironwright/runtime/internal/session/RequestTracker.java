@@ -33,7 +33,11 @@ public final class RequestTracker {
 
     private final ClientSession session;
     private final Predicate<Host.Sent> messageSender;
-    private final List<HostName> recipients = new ArrayList<>();
+
+    /// The messages of the pending request's latest attempt.
+    private final List<Host.Sent> attempt = new ArrayList<>();
+
+    private boolean wasResent;
     private final List<Host.Sent> unsentMessages = new ArrayList<>();
     private final Set<HostName> contactedServers = new HashSet<>();
     private final Map<HostName, Long> lastHeardNanos = new HashMap<>();
@@ -58,6 +62,7 @@ public final class RequestTracker {
     /// Starts a request. Fails it and returns false if the protocol cannot encode it.
     public boolean startRequest(PendingRequest pendingRequest, long nowNanos) {
         response = pendingRequest.response();
+        wasResent = false;
         backoffNanos = INITIAL_BACKOFF_NANOS;
         transferAllowanceNanos = pendingRequest.request().length * TRANSFER_NANOS_PER_BYTE;
         maxTransferAllowanceNanos =
@@ -84,19 +89,20 @@ public final class RequestTracker {
     private void retransmit(long nowNanos) {
         backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF_NANOS);
         transferAllowanceNanos = Math.min(4 * transferAllowanceNanos, maxTransferAllowanceNanos);
+        wasResent = true;
         startAttempt(session.askAgain(), nowNanos);
     }
 
     private void startAttempt(List<Host.Sent> messages, long nowNanos) {
         sentAtNanos = nowNanos;
-        recipients.clear();
+        attempt.clear();
         unsentMessages.clear();
         transmitAll(messages);
     }
 
     private void transmitAll(List<Host.Sent> messages) {
         for (var message : messages) {
-            recipients.add(message.to());
+            attempt.add(message);
             if (!transmit(message)) {
                 unsentMessages.add(message);
             }
@@ -160,7 +166,7 @@ public final class RequestTracker {
     /// Retransmits the request if it or its response may have been lost with the connection.
     public void onDisconnected(HostName server, long nowNanos) {
         hasLostConnection |= contactedServers.contains(server);
-        if (isAwaitingResponse() && recipients.contains(server)) {
+        if (isAwaitingResponse() && attempt.stream().anyMatch(it -> it.to().equals(server))) {
             retransmit(nowNanos);
         }
     }
@@ -169,8 +175,13 @@ public final class RequestTracker {
     ///
     /// @return a task that completes the request, or null if this was not its response; the
     ///     session can be reused before the task runs
+    /// @throws dev.ironwright.runtime.RequestFailedException if the message fails the request
     @Nullable Runnable receive(HostName server, byte[] message, long nowNanos) {
         lastHeardNanos.put(server, nowNanos);
+        if (RequestFailure.isFailure(message)) {
+            RequestFailure.throwIfPending(server, message, attempt, wasResent);
+            return null;
+        }
         var reaction = session.hear(server, message);
         if (!isRequestAbandoned() || reaction.answer().isPresent()) {
             transmitAll(reaction.next());
@@ -180,6 +191,7 @@ public final class RequestTracker {
             return null;
         }
         response = null;
+        attempt.clear();
         unsentMessages.clear();
         var responseBytes = reaction.answer().get();
         return () -> responseFuture.complete(responseBytes);

@@ -154,11 +154,13 @@ public final class SessionHost implements Host {
         if (listener != null) {
             listener.delivering(frame.sequenceNumber());
         }
-        var reception = innerHost.receive(client, frame.message(), nowMillis);
-        if (listener != null) {
-            listener.delivering(0);
+        try {
+            return innerHost.receive(client, frame.message(), nowMillis);
+        } finally {
+            if (listener != null) {
+                listener.delivering(0);
+            }
         }
-        return reception;
     }
 
     private Reception deliver(HostName source, byte[] message, long nowMillis) {
@@ -230,6 +232,18 @@ public final class SessionHost implements Host {
                 replyCount++;
             }
         }
+    }
+
+    @Override
+    public Optional<String> call(byte[] action, long nowMillis) {
+        var skipReason = innerHost.call(action, nowMillis);
+        collectOutput();
+        return skipReason;
+    }
+
+    @Override
+    public void supervise(Supervisor supervisor) {
+        innerHost.supervise(supervisor);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.ironwright.runtime.ClientSession;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.RequestFailedException;
 import dev.ironwright.runtime.ServerConnections;
 import dev.ironwright.runtime.SessionExpiredException;
 import dev.ironwright.runtime.internal.session.RequestTracker.PendingRequest;
@@ -43,6 +44,10 @@ public final class SessionPool implements ServerConnections.Listener {
     private record SessionEnd(HostName session, HostName server) {}
 
     private @Nullable ClientSession abandonedSession;
+
+    /// The server that failed the last request, until a session replaces that request's.
+    private @Nullable HostName lastFailingServer;
+
     private int openSessionCount;
 
     /// Added to the clock's request numbers after a server has rejected them as too old.
@@ -97,6 +102,10 @@ public final class SessionPool implements ServerConnections.Listener {
         if (abandonedSession != null) {
             session.replace(abandonedSession);
             abandonedSession = null;
+        }
+        if (lastFailingServer != null) {
+            session.prefer(lastFailingServer);
+            lastFailingServer = null;
         }
         var tracker =
                 new RequestTracker(
@@ -192,11 +201,19 @@ public final class SessionPool implements ServerConnections.Listener {
             return deliverReply(tracker, server, message);
         } catch (SessionExpiredException e) {
             requestNumberOffset += Math.max(0, e.floor() - firstRequestNumber());
-            endSession(tracker);
-            tracker.failRequest(e);
-            onSessionAvailable.run();
-            return true;
+            fail(tracker, e);
+        } catch (RequestFailedException e) {
+            lastFailingServer = server;
+            fail(tracker, e);
         }
+        return true;
+    }
+
+    /// Also ends the session, because a model's client sends no request before its reply.
+    private void fail(RequestTracker tracker, RuntimeException cause) {
+        endSession(tracker);
+        tracker.failRequest(cause);
+        onSessionAvailable.run();
     }
 
     private boolean deliverReply(RequestTracker tracker, HostName server, byte[] message) {

@@ -1,0 +1,289 @@
+package dev.ironwright.runtime;
+
+import dev.ironwright.runtime.internal.host.Latest;
+import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.status.ServerLog;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/// A server inside an application, which observes its durable state and triggers its actions. A
+/// generated node class gives this the model's types. It is thread-safe, and runs none of the
+/// application's code on the host's thread.
+///
+/// @param <S> the record of the host's state
+public final class EmbeddedNode<S extends Record> implements AutoCloseable {
+
+    private static final Executor COMPLETER = Thread::startVirtualThread;
+
+    private final View<S> view;
+    private final HostName self;
+    private final ServerLog log;
+    private final RunningServer server;
+    private final Latest<Optional<Copy>> states = new Latest<>(Optional.empty());
+    private final Latest<Leadership> leaderships = new Latest<>(new Leadership(false, 0));
+    private final Set<CompletableFuture<?>> unfinished = ConcurrentHashMap.newKeySet();
+    private volatile boolean isStopped;
+    private boolean isClosed;
+
+    /// Used on the host's thread only.
+    private final Queue<Call> calls = new ArrayDeque<>();
+
+    private @Nullable S captured;
+    private int unpublishedCount;
+    private Leadership durableLeadership = new Leadership(false, 0);
+
+    /// How to read the hosts of one role.
+    ///
+    /// @param state returns a host's state, which shares its values with the host
+    /// @param term returns a host's term, or 0 if the model declares none
+    public record View<S>(
+            HostCode code, String role, Function<Host, S> state, ToLongFunction<Host> term) {}
+
+    /// Whether a node leads a responsive majority, and its term. It may be stale.
+    public record Leadership(boolean isLeader, long term) {}
+
+    /// Cancels a listener when it is closed.
+    public interface Subscription extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private record Call(
+            @SuppressWarnings("ArrayRecordComponent") byte[] action,
+            CompletableFuture<Optional<String>> result) {}
+
+    private EmbeddedNode(
+            View<S> view, ClusterConfiguration configuration, HostName self, Consumer<String> lines)
+            throws IOException {
+        this.view = view;
+        this.self = self;
+        log = new ServerLog(self, InstantSource.system(), lines);
+        server = RunningServer.start(view.code, self, configuration, log);
+    }
+
+    /// Recovers and starts a server, and returns once its state is durable.
+    ///
+    /// @param host the server's name in the configuration, such as `node0`
+    /// @param log receives the lines of the server's log on the host's thread; it must not block
+    /// @throws IOException if the address, data directory or certificates cannot be used
+    public static <S extends Record> EmbeddedNode<S> start(
+            View<S> view, Path configFile, String host, Consumer<String> log)
+            throws BadConfigurationException, IOException {
+        var configuration = ClusterConfiguration.read(configFile, view.code);
+        var names =
+                configuration.servers().stream().filter(it -> it.role().equals(view.role)).toList();
+        var self =
+                names.stream()
+                        .filter(it -> it.toString().equals(host))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new BadConfigurationException(
+                                        "unknown host %s; use one of %s".formatted(host, names)));
+        var node = new EmbeddedNode<>(view, configuration, self, log);
+        try {
+            node.attach().join();
+        } catch (CompletionException e) {
+            node.close();
+            var cause = node.server.failure().getNow(e);
+            throw new IOException("cannot start %s: %s".formatted(host, cause.getMessage()), cause);
+        }
+        return node;
+    }
+
+    private CompletableFuture<Optional<String>> attach() {
+        var started = newResult();
+        var _ = server.failure().thenAccept(this::onFailure);
+        server.execute((loop, health) -> {
+            capture(loop);
+            loop.whenDurable(() -> finish(started, Optional.empty()));
+            loop.attach(isPaused -> onTurn(loop, health, isPaused));
+        });
+        return started;
+    }
+
+    private void onFailure(Throwable cause) {
+        log.error("has stopped: " + cause.getMessage());
+        stop();
+    }
+
+    /// Returns a copy of the latest durable state. Its cost is linear in the state's size, once for
+    /// each change. On any node, other nodes may have a later state.
+    public S state() {
+        return states.get().orElseThrow().get();
+    }
+
+    /// Returns the latest leadership.
+    public Leadership leadership() {
+        return leaderships.get();
+    }
+
+    /// Calls a listener on its own thread with the current state, and after each durable change. If
+    /// it is slower than the changes, it skips to the latest. What it throws is logged.
+    public Subscription onChange(Consumer<? super S> listener) {
+        return states.listen(it -> listener.accept(it.orElseThrow().get()), this::onThrow)::run;
+    }
+
+    /// Like [#onChange], for leadership. A node that stops is not the leader.
+    public Subscription onLeadership(Consumer<? super Leadership> listener) {
+        return leaderships.listen(listener::accept, this::onThrow)::run;
+    }
+
+    private void onThrow(Throwable cause) {
+        var frames = cause.getStackTrace();
+        log.accept("a listener threw " + cause + (frames.length > 0 ? " at " + frames[0] : ""));
+    }
+
+    /// Tries an action; see [Host#call]. The result completes once it is durable and [#state]
+    /// includes it. It fails with [RequestFailedException] if the action threw, and with
+    /// `IllegalStateException` if the node stops first, in which case the outcome is unknown.
+    public CompletableFuture<Optional<String>> call(byte[] action) {
+        var call = new Call(action, newResult());
+        try {
+            server.execute((_, _) -> calls.add(call));
+        } catch (RejectedExecutionException _) {
+            assert isStopped : "only close() ends the host's thread";
+        }
+        if (isStopped) {
+            stop();
+        }
+        return call.result;
+    }
+
+    private CompletableFuture<Optional<String>> newResult() {
+        var result = new CompletableFuture<Optional<String>>();
+        unfinished.add(result);
+        return result;
+    }
+
+    private boolean onTurn(HostLoop loop, HealthMonitor health, boolean isPaused) {
+        boolean hasCalls = !isPaused && !calls.isEmpty();
+        var completions = new ArrayDeque<Runnable>();
+        while (hasCalls && !calls.isEmpty()) {
+            completions.add(execute(calls.remove(), loop));
+        }
+        // During a slow write, one waiting state is enough: the next is captured after it.
+        if (hasCalls || unpublishedCount == 0) {
+            capture(loop);
+        }
+        completions.forEach(loop::whenDurable);
+        var leadership =
+                new Leadership(
+                        durableLeadership.isLeader && health.leadsMajority(),
+                        durableLeadership.term);
+        if (!leadership.equals(leaderships.get())) {
+            leaderships.set(leadership);
+        }
+        return hasCalls;
+    }
+
+    /// Returns the task that completes the call's result.
+    private Runnable execute(Call call, HostLoop loop) {
+        try {
+            var skipReason = loop.durableHost().call(call.action);
+            return () -> finish(call.result, skipReason);
+        } catch (RequestFailedException e) {
+            return () -> fail(call.result, e);
+        }
+    }
+
+    private void capture(HostLoop loop) {
+        var host = loop.host();
+        var state = view.state.apply(host);
+        if (captured != null && !StateChange.isBetween(captured, state)) {
+            return;
+        }
+        captured = state;
+        var copy = new Copy(host.state(), loop.durableHost().setup());
+        var leadership =
+                new Leadership(
+                        host.replicaView().filter(ReplicaView::isLeader).isPresent(),
+                        view.term.applyAsLong(host));
+        unpublishedCount++;
+        loop.whenDurable(() -> {
+            unpublishedCount--;
+            durableLeadership = leadership;
+            states.set(Optional.of(copy));
+        });
+    }
+
+    private <T> void finish(CompletableFuture<T> result, T value) {
+        unfinished.remove(result);
+        COMPLETER.execute(() -> result.complete(value));
+    }
+
+    private void fail(CompletableFuture<?> result, RuntimeException cause) {
+        unfinished.remove(result);
+        COMPLETER.execute(() -> result.completeExceptionally(cause));
+    }
+
+    /// A state for the application. It is decoded again, because a model's collections may be
+    /// mutable, and the application must not be able to change the host's.
+    private final class Copy {
+        private final Supplier<byte[]> encoded;
+        private final HostSetup setup;
+        private @Nullable S state;
+
+        Copy(Supplier<byte[]> encoded, HostSetup setup) {
+            this.encoded = encoded;
+            this.setup = setup;
+        }
+
+        synchronized S get() {
+            if (state == null) {
+                try {
+                    state = view.state.apply(Snapshots.callWithLargeStack(this::decode));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+            return state;
+        }
+
+        private Host decode() throws IOException {
+            return view.code.restore(self, setup.hosts(), setup.parameters(), encoded.get());
+        }
+    }
+
+    /// Returns a future that completes with the cause if the node stops on a fatal error, such as a
+    /// full disk.
+    public CompletableFuture<Throwable> failure() {
+        return server.failure().thenApplyAsync(Function.identity(), COMPLETER);
+    }
+
+    private void stop() {
+        isStopped = true;
+        leaderships.close(it -> new Leadership(false, it.term));
+        states.close(it -> it);
+        for (var result : unfinished) {
+            fail(result, new IllegalStateException(self + " has stopped"));
+        }
+    }
+
+    /// Stops the node and writes a snapshot. It does not wait for listeners.
+    @Override
+    public synchronized void close() throws IOException {
+        if (!isClosed) {
+            isClosed = true;
+            stop();
+            server.close();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.ironwright.runtime.internal.host;
+
+import dev.ironwright.runtime.Counters;
+import dev.ironwright.runtime.Counters.Count;
+import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.internal.status.ServerLog;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Supervises a running host: counts and logs the actions that throw.
+public final class ActionFailures implements Host.Supervisor {
+
+    /// Supervises a replay. Failed requests are not journaled, and earlier releases accepted any
+    /// message from a client, so no packet counts as a request.
+    static final Host.Supervisor DURING_REPLAY =
+            new Host.Supervisor() {
+                @Override
+                public boolean isClient(HostName sender) {
+                    return false;
+                }
+
+                @Override
+                public void actionThrew(String action, Throwable cause, boolean isRequest) {}
+            };
+
+    private static final long LOG_INTERVAL_MILLIS = 60_000;
+
+    /// Longer than the pauses between the attempts of a deferred packet or a default timer.
+    private static final long PROBLEM_MILLIS = 3000;
+
+    private final DurableHost host;
+    private final Counters counters;
+    private final Consumer<String> log;
+    private final Map<String, Long> loggedAtMillis = new HashMap<>();
+    private String lastAction = "";
+    private long problemUntilMillis;
+
+    public ActionFailures(DurableHost host, Counters counters, Consumer<String> log) {
+        this.host = host;
+        this.counters = counters;
+        this.log = log;
+    }
+
+    @Override
+    public boolean isClient(HostName sender) {
+        return host.peer(sender) == null;
+    }
+
+    @Override
+    public void actionThrew(String action, Throwable cause, boolean isRequest) {
+        if (!isRequest) {
+            counters.add(Count.ACTIONS_FAILED);
+            lastAction = action;
+            problemUntilMillis = host.timeMillis + PROBLEM_MILLIS;
+        }
+        var key = action + cause.getClass() + isRequest;
+        var lastMillis = loggedAtMillis.get(key);
+        if (lastMillis != null && host.timeMillis - lastMillis < LOG_INTERVAL_MILLIS) {
+            return;
+        }
+        loggedAtMillis.put(key, host.timeMillis);
+        var report = "action %s threw %s%s".formatted(action, cause, locationOf(cause));
+        if (isRequest) {
+            ServerLog.info(log, "a request failed: " + report);
+        } else {
+            log.accept(report + ". It takes no step while it throws; correct the model.");
+        }
+    }
+
+    /// Returns the innermost frame in the package of the generated code, if there is one.
+    private String locationOf(Throwable cause) {
+        var prefix = host.setup().code().getClass().getPackageName() + ".";
+        for (var frame : cause.getStackTrace()) {
+            var name = frame.getClassName();
+            if (name.startsWith(prefix) && !name.startsWith(prefix + "runtime.")) {
+                return " at %s:%s".formatted(frame.getFileName(), frame.getLineNumber());
+            }
+        }
+        return "";
+    }
+
+    /// Names an action that has thrown recently, other than for a request. It quotes no data.
+    public Optional<String> problem() {
+        return host.timeMillis < problemUntilMillis
+                ? Optional.of("action %s throws".formatted(lastAction))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,141 @@
+package dev.ironwright.runtime.internal.session;
+
+import com.google.gson.JsonParseException;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Converts between a request record and its text: the record's name, followed by the components
+/// after the number as [JSON values][JsonValues]. A string or enum constant without spaces needs
+/// no quotes.
+public final class RequestText {
+
+    /// A quoted string, a bracket, or a run of other characters that are all spaces or not.
+    private static final Pattern TOKEN =
+            Pattern.compile(
+                    "(?s)\"(?:[^\"\\\\]++|\\\\.)*+\"|[\\[\\]{}\"]|\\s++|[^\\s\\[\\]{}\"]++");
+
+    private RequestText() {}
+
+    /// Returns the text of a request.
+    public static String of(Record request) {
+        var components = List.of(request.getClass().getRecordComponents());
+        var values =
+                components.stream()
+                        .skip(1)
+                        .map(it -> JsonValues.format(valueOf(it, request), it.getGenericType()));
+        return Stream.concat(Stream.of(request.getClass().getSimpleName()), values)
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Parses a request, and gives it the number 1.
+    ///
+    /// @param requestType a record, or a sealed interface of records
+    /// @throws IllegalArgumentException if the text is not a request
+    public static Record parse(String text, Class<?> requestType) {
+        var words = words(text);
+        var types = JsonValues.concreteTypes(requestType);
+        var type =
+                types.stream()
+                        .filter(it ->
+                                !words.isEmpty()
+                                        && it.getSimpleName().equalsIgnoreCase(words.getFirst()))
+                        .filter(it -> it.getRecordComponents().length == words.size())
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IllegalArgumentException(
+                                        "the request is not valid; write one of: " + usage(types)));
+        var components = type.getRecordComponents();
+        var values = new Object[components.length];
+        for (int i = 1; i < values.length; i++) {
+            try {
+                values[i] = JsonValues.parse(words.get(i), components[i].getGenericType());
+            } catch (JsonParseException | IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        "%s is not a valid %s; write a JSON value of the type %s"
+                                .formatted(
+                                        words.get(i),
+                                        components[i].getName(),
+                                        components[i].getType().getSimpleName()),
+                        e);
+            }
+        }
+        return construct(type, 1, values);
+    }
+
+    private static String usage(List<Class<?>> types) {
+        var usages = new ArrayList<String>();
+        for (var type : types) {
+            var usage = new StringBuilder(type.getSimpleName());
+            Stream.of(type.getRecordComponents())
+                    .skip(1)
+                    .forEach(it -> usage.append(" <").append(it.getName()).append('>'));
+            usages.add(usage.toString());
+        }
+        return String.join(", ", usages);
+    }
+
+    /// Splits the text at the spaces outside of quotes and brackets.
+    private static List<String> words(String text) {
+        var words = new ArrayList<String>();
+        var word = new StringBuilder();
+        int depth = 0;
+        for (var tokens = TOKEN.matcher(text.strip() + " "); tokens.find(); ) {
+            var token = tokens.group();
+            if (token.isBlank() && depth <= 0) {
+                words.add(word.toString());
+                word.setLength(0);
+            } else {
+                depth += "[{".contains(token) ? 1 : "]}".contains(token) ? -1 : 0;
+                word.append(token);
+            }
+        }
+        return word.isEmpty() ? words : List.of();
+    }
+
+    /// Returns the first component of a request or reply.
+    public static long numberOf(Record message) {
+        return ((Number) valueOf(message.getClass().getRecordComponents()[0], message)).longValue();
+    }
+
+    /// Returns a copy of a request with another number.
+    ///
+    /// @throws ArithmeticException if the number does not fit the component
+    public static Record withNumber(Record request, long number) {
+        var components = Stream.of(request.getClass().getRecordComponents());
+        return construct(
+                request.getClass(), number, components.map(it -> valueOf(it, request)).toArray());
+    }
+
+    private static Record construct(Class<?> type, long number, Object[] values) {
+        var types =
+                Stream.of(type.getRecordComponents())
+                        .map(RecordComponent::getType)
+                        .toArray(Class<?>[]::new);
+        values[0] = types[0] == int.class ? (Object) Math.toIntExact(number) : (Object) number;
+        try {
+            var constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
+            return (Record) constructor.newInstance(values);
+        } catch (InvocationTargetException e) {
+            throw new IllegalArgumentException("the request is not valid: " + e.getCause(), e);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot construct " + type.getName(), e);
+        }
+    }
+
+    private static Object valueOf(RecordComponent component, Record message) {
+        try {
+            var accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            return accessor.invoke(message);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + component, e);
+        }
+    }
+}
