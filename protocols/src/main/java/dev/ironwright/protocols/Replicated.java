@@ -17,6 +17,8 @@ import java.lang.annotation.Target;
 ///   replaced, and a backup needs all servers.
 /// - `Set<HostId> members(S state)`, only if the requests `add INDEX` and `remove INDEX` change the
 ///   voting members and return `done`
+/// - `long term(S state)`, optionally: the term, view or ballot, which an embedded node reports
+///   with its leadership. It must increase from each leader to the next
 /// - `long appliedIndex(S state)`, optionally: the number of applied log entries, to report lag
 /// - `boolean defersElection(S state)`, only if a lost leader is not replaced until a request
 ///   arrives: true while no request waits. Otherwise a cluster without a leader is unhealthy.

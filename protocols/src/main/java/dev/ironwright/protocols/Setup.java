@@ -362,7 +362,7 @@ public record Setup(
         return withFaults(faults().withClocks(new Faults.Clocks(lastTick, maxSkew)));
     }
 
-    /// Declares a role of external clients that use one request and one reply type; see
+    /// Declares a role of external clients, and the messages that they send and receive; see
     /// [Clients].
     public Setup clients(
             Class<?> role,

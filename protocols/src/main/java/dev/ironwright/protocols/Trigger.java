@@ -17,7 +17,11 @@ public enum Trigger {
 
     /// The action repeats at a fixed interval. This is the default for an action that is neither
     /// automatic nor a timeout, and whose name contains `Heartbeat`.
-    PERIODIC;
+    PERIODIC,
+
+    /// The application that embeds a server triggers the action, and supplies its parameters. A
+    /// server never takes it on its own. In manual exploration, it is like [#MANUAL].
+    APPLICATION;
 
     private static final Pattern TIMEOUT_NAME = Pattern.compile("timeout|timesout|expire");
 

@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 /// ignore it: they let every action occur at any time.
 ///
 /// A server takes a timeout or a periodic action only when its timer expires, unless the action
-/// receives a packet or reads a clock.
+/// receives a packet or reads a clock. It takes a [Trigger#APPLICATION] action only when its
+/// application calls the embedded node's method for it.
 ///
 /// ```java
 /// @Triggered(value = Trigger.TIMEOUT, restartedBy = FollowLeader.class)

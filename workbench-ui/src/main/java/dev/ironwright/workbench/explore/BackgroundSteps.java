@@ -123,7 +123,7 @@ final class BackgroundSteps {
                             && action.getSimpleName()
                                     .toLowerCase(Locale.ROOT)
                                     .contains("heartbeat");
-            case TIMEOUT, MANUAL -> false;
+            case TIMEOUT, MANUAL, APPLICATION -> false;
         };
     }
 }

@@ -193,7 +193,8 @@ final class HostCard extends VBox {
                 Multimaps.index(
                         Values.filter(steps, it -> it.enabledStep().hasOwnButton()),
                         HostCard::actionName);
-        var names = actionNames(card, Set.of(Trigger.MANUAL, Trigger.PERIODIC));
+        var names =
+                actionNames(card, Set.of(Trigger.MANUAL, Trigger.APPLICATION, Trigger.PERIODIC));
         int shownCount = names.size() > MAX_ACTION_BUTTONS ? MAX_ACTION_BUTTONS - 1 : names.size();
         names.subList(0, shownCount)
                 .forEach(name -> buttons.add(createActionButton(name, stepsByAction.get(name))));

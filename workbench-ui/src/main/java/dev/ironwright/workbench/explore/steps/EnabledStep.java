@@ -42,7 +42,7 @@ public record EnabledStep(Trace.Transition transition, boolean outOfBounds) {
 
     /// Returns true if the user takes the step with a button that is named after its action.
     public boolean hasOwnButton() {
-        return trigger() == Trigger.MANUAL || trigger() == Trigger.PERIODIC;
+        return trigger() != Trigger.AUTOMATIC && trigger() != Trigger.TIMEOUT;
     }
 
     /// Returns the packet that the step receives individually, rather than in an inbox.

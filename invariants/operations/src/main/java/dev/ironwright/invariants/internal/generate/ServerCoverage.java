@@ -6,11 +6,13 @@ import dev.ironwright.invariants.report.SearchBounds;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Replicated;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.HandWritten;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
@@ -106,9 +108,12 @@ record ServerCoverage(
     private Optional<String> statementOf(ServerDifference difference) {
         return switch (difference) {
             case CLIENT_BEHAVIOUR ->
-                    Optional.of(exported().setup())
-                            .filter(Setup::serves)
-                            .map(ServerCoverage::clientCondition);
+                    Stream.concat(
+                                    Stream.of(exported().setup())
+                                            .filter(Setup::serves)
+                                            .map(ServerCoverage::clientCondition),
+                                    applicationCondition().stream())
+                            .reduce((first, next) -> first + ", and " + next);
             case EDITED_CODE ->
                     Optional.of("the edited code always behaves like the generated code")
                             .filter(_ ->
@@ -130,6 +135,16 @@ record ServerCoverage(
                                     loaded.model().type().isAnnotationPresent(Replicated.class));
             default -> throw new AssertionError(difference + " has no statement");
         };
+    }
+
+    private Optional<String> applicationCondition() {
+        var model = loaded.model();
+        return model.actions().stream()
+                .filter(action -> Trigger.of(action.record()) == Trigger.APPLICATION)
+                .flatMap(action -> action.parameters().stream())
+                .filter(it -> !BoundsType.isPart(model.bounds().record(), it.type()))
+                .findAny()
+                .map(_ -> "applications pass only arguments that the model's actions can take");
     }
 
     private static String clientCondition(Setup setup) {

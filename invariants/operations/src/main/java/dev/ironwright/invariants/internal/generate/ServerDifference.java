@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 enum ServerDifference {
     UNKNOWN_FEATURE(""),
 
-    /// A server tries actions in source order and by timers, so it omits executions.
+    /// A server tries actions in source order and by timers, and undoes a step that throws, so it
+    /// omits executions.
     SCHEDULING(
             """
             Triggered Reachable LeadsTo Eventually AlwaysEventually EventuallyAlways Chain
@@ -65,7 +66,8 @@ enum ServerDifference {
     /// Some models have no servers. This is the last gap, because `--require` accepts it.
     NO_SERVERS("Setup.shared PairAction SharedAction HostSharedAction ReadHosts"),
 
-    /// Real clients do not run the actions of the model's clients.
+    /// Real clients do not run the actions of the model's clients, and an application chooses the
+    /// arguments of the actions that it triggers.
     CLIENT_BEHAVIOUR(Effect.CONDITION, "Programs KeyValueService Deployment.BoundsSessions"),
 
     /// An edited file may behave differently in states that were not compared.

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.generator.parts;
 
+import com.google.common.collect.Sets;
+
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Now;
@@ -19,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Generates the loops with which a server tries an action for every value of its parameters.
 ///
@@ -41,6 +44,10 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
                     "received",
                     "isRead");
 
+    /// The further variables that are in scope where an application's action is called.
+    private static final Set<String> CALL_VARIABLES =
+            Sets.union(RESERVED_VARIABLES, Set.of("action", "from"));
+
     /// An argument of a generated action call.
     ///
     /// @param valueExpression the loop variable, or an expression that reads the clock
@@ -53,7 +60,7 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
     String callForAllValues(
             ActionText actionText, ActionType action, Optional<String> inputExpression) {
         var callArguments = callArguments(action);
-        var statement = wrapCall("tried", actionText, action, inputExpression) + ";";
+        var statement = wrapCall("tried", actionText, callArguments, inputExpression) + ";";
         for (var argument : callArguments.reversed()) {
             if (argument.rangeExpression().isPresent()) {
                 statement =
@@ -71,7 +78,7 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
     /// values.
     String callUntilAccepted(ActionText actionText, ActionType action, String packetExpression) {
         var callArguments = callArguments(action);
-        var condition = wrapCall("took", actionText, action, Optional.of(packetExpression));
+        var condition = wrapCall("took", actionText, callArguments, Optional.of(packetExpression));
         for (var argument : callArguments.reversed()) {
             if (argument.rangeExpression().isPresent()) {
                 condition =
@@ -85,15 +92,43 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
         return condition;
     }
 
+    /// Returns the action with the parameters that an application supplies.
+    ApplicationAction applicationAction(ActionText actionText, ActionType action) {
+        var arguments = parameters(action).filter(it -> clockExpression(action, it).isEmpty());
+        return new ApplicationAction(actionText, action, arguments.toList());
+    }
+
+    /// Returns the statements of a switch case that reads an application's arguments from `from`,
+    /// and calls the action with them.
+    List<String> callWithArguments(ApplicationAction action) {
+        var statements = new ArrayList<String>();
+        var callArguments = new ArrayList<CallArgument>();
+        for (var parameter : parameters(action.type()).toList()) {
+            var clock = clockExpression(action.type(), parameter);
+            var variable = Names.pick(CALL_VARIABLES, parameter.name());
+            callArguments.add(new CallArgument(clock.orElse(variable), Optional.empty()));
+            if (clock.isEmpty()) {
+                statements.add(
+                        "var %s = %s.%s(from);"
+                                .formatted(
+                                        variable,
+                                        CodecFile.className(layout),
+                                        action.readerName(parameter)));
+            }
+        }
+        var call = wrapCall("called", action.text(), callArguments, Optional.empty());
+        statements.add("yield %s;".formatted(call));
+        return statements;
+    }
+
     /// Generates an expression that calls the action's method and passes its result to the
     /// method named `resultHandlerName`.
     private String wrapCall(
             String resultHandlerName,
             ActionText actionText,
-            ActionType action,
+            List<CallArgument> callArguments,
             Optional<String> inputExpression) {
-        var callArguments = callArguments(action);
-        var argumentTexts = new ArrayList<>(List.of("\"" + action.name() + "\""));
+        var argumentTexts = new ArrayList<>(List.of("\"" + actionText.action() + "\""));
         argumentTexts.add(callExpression(actionText, callArguments, inputExpression));
         callArguments.forEach(argument -> argumentTexts.add(argument.valueExpression()));
         return "%s(%s)".formatted(resultHandlerName, String.join(", ", argumentTexts));
@@ -112,12 +147,14 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
         return "host.%s(%s)".formatted(actionText.name(), String.join(", ", argumentTexts));
     }
 
-    private List<CallArgument> callArguments(ActionType action) {
+    /// Returns the parameters of the action's method: all but the bounds.
+    private Stream<Parameter> parameters(ActionType action) {
         return action.parameters().stream()
-                .filter(parameter ->
-                        !BoundsType.isPart(instance.bounds().getClass(), parameter.type()))
-                .map(parameter -> callArgument(action, parameter))
-                .toList();
+                .filter(it -> !BoundsType.isPart(instance.bounds().getClass(), it.type()));
+    }
+
+    private List<CallArgument> callArguments(ActionType action) {
+        return parameters(action).map(parameter -> callArgument(action, parameter)).toList();
     }
 
     private CallArgument callArgument(ActionType action, Parameter parameter) {

@@ -293,11 +293,19 @@ final class ClassCollector {
                             stateRecordCodeByHost.getOrDefault(role.host(), ""), copiedMembers));
         }
         if (runsAsServer) {
-            serverAdapters()
-                    .forEach(host ->
-                            codeByClass.put(
-                                    HostAdapterFile.className(host.role()), host.classCode()));
+            for (var adapter : serverAdapters()) {
+                codeByClass.put(HostAdapterFile.className(adapter.role()), adapter.classCode());
+            }
             codeByClass.put(ServerMainFile.className(layout), serverFile.classCode());
+            for (var adapter : serverAdapters()) {
+                var nodeFile = new NodeFile(adapter);
+                codeByClass.put(nodeFile.className(), nodeFile.classCode());
+            }
+            var setup = serverFile.instance().setup();
+            if (setup.serves()) {
+                var clientFile = new ClientFile(layout, messageTypes, setup, typeNames);
+                codeByClass.put(ClientFile.className(layout), clientFile.classCode());
+            }
         }
     }
 

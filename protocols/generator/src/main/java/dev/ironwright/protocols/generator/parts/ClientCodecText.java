@@ -1,13 +1,12 @@
 package dev.ironwright.protocols.generator.parts;
 
 import dev.ironwright.protocols.Clients;
-import dev.ironwright.protocols.generator.source.Ungeneratable;
 import dev.ironwright.protocols.generator.steps.TypeNames;
+import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 
-/// Generates the adapter that encodes client requests as protocol messages and decodes replies.
+/// Generates the adapter that encodes text requests as protocol messages and decodes replies.
 record ClientCodecText(
         ProjectLayout layout, MessageTypes messageTypes, TypeNames typeNames, Clients clientSpec) {
 
@@ -58,24 +57,17 @@ record ClientCodecText(
                 : contentArgument + ", " + numberArgument;
     }
 
-    private RecordComponent numberComponent(Class<?> messageType) {
-        return componentOfType(messageType, int.class, long.class);
-    }
-
-    private RecordComponent contentComponent(Class<?> messageType) {
-        return componentOfType(messageType, String.class);
-    }
-
-    private RecordComponent componentOfType(Class<?> messageType, Class<?>... allowedTypes) {
-        var components = messageType.getRecordComponents();
-        return Arrays.stream(components)
-                .filter(component -> components.length == 2)
-                .filter(component -> Arrays.asList(allowedTypes).contains(component.getType()))
+    private static RecordComponent numberComponent(Class<?> messageType) {
+        return Records.components(messageType).stream()
+                .filter(ClientMessages::isNumber)
                 .findFirst()
-                .orElseThrow(() ->
-                        new Ungeneratable(
-                                "client requests and replies must have exactly two"
-                                        + " components, an int or long and a String; change "
-                                        + messageType.getSimpleName()));
+                .orElseThrow();
+    }
+
+    static RecordComponent contentComponent(Class<?> messageType) {
+        return Records.components(messageType).stream()
+                .filter(component -> component.getType() == String.class)
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -49,7 +49,11 @@ final class CodecFile {
         memberTexts.add(
                 unionReadMethod(
                         ANY_MESSAGE_SUFFIX, messageTypes.rootInterfaceName(), messageTypes()));
-        hostAdapters.forEach(adapter -> memberTexts.addAll(stateCodecMethods(adapter)));
+        for (var adapter : hostAdapters) {
+            memberTexts.addAll(stateCodecMethods(adapter));
+            adapter.applicationActions()
+                    .forEach(action -> memberTexts.addAll(action.codecMethods(codecExpressions)));
+        }
         // Generating the methods of one type can add more types to the list.
         for (int i = 0; i < codecExpressions.methodSuffixes().size(); i++) {
             var typeAndSuffix = List.copyOf(codecExpressions.methodSuffixes().entrySet()).get(i);

@@ -43,8 +43,11 @@ record HostAdapterFile(
         memberTexts.add(savedStateRecordCode());
         memberTexts.add(initialStateConstructor());
         memberTexts.add(restoringConstructor());
+        memberTexts.add(new RequestFilterText(layout, messageTypes, instance.setup()).methodCode());
         memberTexts.add(receiveMethodCode());
         memberTexts.add(tryAllMethodCode());
+        callMethodCode().ifPresent(memberTexts::add);
+        memberTexts.add(rollBackMethodCode());
         memberTexts.add(accessorMethods());
         memberTexts.add(codecMethods());
         ReplicaViewText.membersCodeFor(this).ifPresent(memberTexts::add);
@@ -72,9 +75,9 @@ record HostAdapterFile(
         var receivedPacketsField =
                 inboxMessageTypes().isEmpty()
                         ? ""
-                        : "\nprivate final %s<%s> received;"
+                        : "\nprivate %s<%s> received;"
                                 .formatted(receivedPacketsClassName(), messageTypeName());
-        return "private final Local at;\nprivate final @Bounds@ bounds;\nprivate final %s host;%s"
+        return "private final Local at;\nprivate final @Bounds@ bounds;\nprivate %s host;%s"
                 .formatted(role().host(), receivedPacketsField);
     }
 
@@ -113,7 +116,8 @@ record HostAdapterFile(
                 : messageTypes.rootInterfaceName();
     }
 
-    private String savedStateRecordCode() {
+    /// Returns the type and name of each component of the state.
+    List<String> stateComponents() {
         var componentDeclarations = new ArrayList<String>();
         if (role().hasFields()) {
             for (var component : Records.components(role().state().type())) {
@@ -125,6 +129,11 @@ record HostAdapterFile(
         } else {
             componentDeclarations.add(role().state().name() + " " + role().whole());
         }
+        return componentDeclarations;
+    }
+
+    private String savedStateRecordCode() {
+        var componentDeclarations = new ArrayList<>(stateComponents());
         if (!inboxMessageTypes().isEmpty()) {
             componentDeclarations.add(
                     "%s.Kept<%s> %s"
@@ -139,7 +148,7 @@ record HostAdapterFile(
 
     /// Returns a [CodecExpressions] that formats the names of model types for use outside the
     /// generated host classes.
-    private CodecExpressions codecExpressions() {
+    CodecExpressions codecExpressions() {
         return new CodecExpressions(layout, messageTypes, CodecFile.className(layout), "");
     }
 
@@ -181,7 +190,8 @@ record HostAdapterFile(
         return typeName.equals(typeNames.runtime("Choice")) ? "choice" : "bounds";
     }
 
-    private String restoringConstructor() {
+    /// Returns the statements that take the host's state from the variable `saved`.
+    private String restoringStatements() {
         var arguments = new ArrayList<>(List.of("at"));
         if (hostCode.sends()) {
             arguments.add("out");
@@ -190,6 +200,28 @@ record HostAdapterFile(
             arguments.add("bounds");
         }
         role().fields().forEach(fieldName -> arguments.add("saved." + fieldName + "()"));
+        var inboxArguments = "at.self(), saved.%s()".formatted(receivedComponentName(role()));
+        return "this.host = new %s(%s);%s"
+                .formatted(
+                        role().host(),
+                        String.join(", ", arguments),
+                        inboxMessageTypes().isEmpty()
+                                ? ""
+                                : receivedFieldInitializer(inboxArguments));
+    }
+
+    private String rollBackMethodCode() {
+        return """
+        @Override
+        protected boolean rollBack(%s saved) {
+            %s
+            return true;
+        }\
+        """
+                .formatted(SAVED_RECORD_NAME, restoringStatements());
+    }
+
+    private String restoringConstructor() {
         return """
         /// Restores a host from a snapshot.
         %s(Local at, @Bounds@ bounds, %s from) throws %s {
@@ -198,7 +230,7 @@ record HostAdapterFile(
             this.bounds = bounds;
             var saved = %s.read%s(from, new %s(at, bounds).saved());
             from.end();
-            this.host = new %s(%s);%s
+            %s
         }\
         """
                 .formatted(
@@ -208,13 +240,7 @@ record HostAdapterFile(
                         CodecFile.className(layout),
                         CodecFile.stateMethodSuffix(role()),
                         className(role()),
-                        role().host(),
-                        String.join(", ", arguments),
-                        inboxMessageTypes().isEmpty()
-                                ? ""
-                                : receivedFieldInitializer(
-                                        "at.self(), saved.%s()"
-                                                .formatted(receivedComponentName(role()))));
+                        restoringStatements());
     }
 
     private String receiveMethodCode() {
@@ -298,6 +324,7 @@ record HostAdapterFile(
                 hostCode.actions().stream()
                         .filter(action ->
                                 !Receive.class.isAssignableFrom(actionTypeOf(action).record()))
+                        .filter(action -> !ApplicationAction.is(actionTypeOf(action)))
                         .map(this::tryActionCode)
                         .toList();
         return "@Override\nprotected void tryAll() "
@@ -317,6 +344,41 @@ record HostAdapterFile(
         // Every action is guarded, so that a journal can be replayed after timers have changed.
         return "if (isDue(\"%s\")) %s"
                 .formatted(actionTypeOf(action).name(), Indent.braced(List.of(calls)));
+    }
+
+    /// Returns the role's actions that the embedding application triggers.
+    List<ApplicationAction> applicationActions() {
+        return hostCode.actions().stream()
+                .filter(action -> ApplicationAction.is(actionTypeOf(action)))
+                .map(action ->
+                        actionCallGenerator().applicationAction(action, actionTypeOf(action)))
+                .toList();
+    }
+
+    private Optional<String> callMethodCode() {
+        var cases = new StringBuilder();
+        for (var action : applicationActions()) {
+            var body = Indent.braced(actionCallGenerator().callWithArguments(action));
+            cases.append("case \"%s\" -> %s\n".formatted(action.type().name(), body));
+        }
+        if (cases.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                """
+                @Override
+                protected %s call(String action, %s from) throws %s {
+                    return switch (action) {
+                %s
+                    };
+                }\
+                """
+                        .formatted(
+                                typeNames.runtime("Step"),
+                                typeNames.runtime("ByteReader"),
+                                typeNames.runtime("MalformedMessageException"),
+                                Indent.allLines(
+                                        8, cases + "default -> super.call(action, from);")));
     }
 
     private String accessorMethods() {

@@ -30,24 +30,8 @@ record ServerMainFile(
         Instance instance,
         TypeNames typeNames) {
 
-    private static final String RUNTIME_PACKAGE_PREFIX = "dev.ironwright.runtime.";
-
-    /// The JDK and runtime classes that the server class may import, by simple name.
-    static final Map<String, String> IMPORTS_BY_SIMPLE_NAME =
-            Map.ofEntries(
-                    Map.entry("IOException", "java.io.IOException"),
-                    Map.entry("List", "java.util.List"),
-                    Map.entry("Map", "java.util.Map"),
-                    Map.entry("Optional", "java.util.Optional"),
-                    Map.entry("TreeMap", "java.util.TreeMap"),
-                    Map.entry("TreeSet", "java.util.TreeSet"),
-                    Map.entry("ActionTimer", RUNTIME_PACKAGE_PREFIX + "ActionTimer"),
-                    Map.entry("ClientSession", RUNTIME_PACKAGE_PREFIX + "ClientSession"),
-                    Map.entry("Host", RUNTIME_PACKAGE_PREFIX + "Host"),
-                    Map.entry("HostCode", RUNTIME_PACKAGE_PREFIX + "HostCode"),
-                    Map.entry("HostName", RUNTIME_PACKAGE_PREFIX + "HostName"),
-                    Map.entry("Server", RUNTIME_PACKAGE_PREFIX + "Server"),
-                    Map.entry("NumberedSession", RUNTIME_PACKAGE_PREFIX + "NumberedSession"));
+    /// The JDK and runtime classes that the server, client and node classes may import.
+    static final Map<String, String> IMPORTS_BY_SIMPLE_NAME = LibraryNames.BY_SIMPLE_NAME;
 
     static String className(ProjectLayout layout) {
         var name = layout.modelSource().protocol().name();
@@ -102,7 +86,7 @@ record ServerMainFile(
     /// Returns the name of a runtime class, qualified if a model type has the same name.
     private String runtimeClassName(String simpleName) {
         return layout.modelSource().isTopLevelName(simpleName)
-                ? RUNTIME_PACKAGE_PREFIX + simpleName
+                ? "dev.ironwright.runtime." + simpleName
                 : simpleName;
     }
 
@@ -394,6 +378,19 @@ record ServerMainFile(
     }
 
     private String sessionMethodCode(Clients clientSpec) {
+        var messages = new ClientMessages(clientSpec);
+        if (!messages.isText()) {
+            messages.checkNumbers();
+            return sessionMethodCode(
+                    "return new %s(hosts, new %s<%s>(%s.class, %s.class, %6$s::encode, %6$s::decode));"
+                            .formatted(
+                                    runtimeClassName("NumberedSession"),
+                                    runtimeClassName("RecordWording"),
+                                    messageTypes.rootInterfaceName(),
+                                    layout.shortName(clientSpec.request()),
+                                    layout.shortName(clientSpec.reply()),
+                                    CodecFile.className(layout)));
+        }
         return sessionMethodCode(
                         "return new %s(hosts, new %s());"
                                 .formatted(runtimeClassName("NumberedSession"), "Wording"))

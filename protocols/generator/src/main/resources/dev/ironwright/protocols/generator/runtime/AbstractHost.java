@@ -1,5 +1,6 @@
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.RequestFailedException;
 import dev.ironwright.runtime.StateChange;
 import dev.ironwright.runtime.StateMachines;
 import dev.ironwright.runtime.StateText;
@@ -64,6 +65,23 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     /// Notified of every step, unless null.
     private StepListener listener;
 
+    /// Whether a listener is running. Its exceptions are not those of the action.
+    private boolean isReporting;
+
+    /// Learns of the actions that throw. If it is null, their exceptions propagate.
+    private Supervisor supervisor;
+
+    /// The encodings of the first packets in [#out].
+    private List<Sent> encoded = new ArrayList<>();
+
+    /// The action that [#tryAll] has reached, and the number of actions up to it.
+    private String polledAction;
+
+    private int startedActions;
+
+    /// The number of actions that this round tried before one of them threw.
+    private int finishedActions;
+
     /// The packet being delivered, or null.
     private Letter received;
 
@@ -101,16 +119,50 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
 
     protected abstract byte[] encode(Message message);
 
+    /// Returns true if clients may send the message.
+    protected boolean isRequest(M message) {
+        return true;
+    }
+
+    /// Returns to an earlier state. Returns false if that is not possible.
+    protected boolean rollBack(S saved) {
+        return false;
+    }
+
+    /// Reads the arguments of an action that the application triggers, calls the action, and
+    /// passes its result to [#called].
+    protected Step call(String action, ByteReader from) throws MalformedMessageException {
+        throw from.malformed("unknown action " + action);
+    }
+
+    @Override
+    public final void supervise(Supervisor supervisor) {
+        this.supervisor = supervisor;
+    }
+
     @Override
     public final Reception receive(HostName source, byte[] message, long at) {
-        now = at;
         M decoded = skipped.get(message);
         try {
             decoded = decoded == null ? decode(message) : decoded;
-        } catch (MalformedMessageException _) {
+        } catch (MalformedMessageException | AssertionError _) {
             return Reception.MALFORMED;
         }
-        var reception = deliver(source, decoded, at);
+        var isFromClient = supervisor != null && supervisor.isClient(source);
+        if (isFromClient && !isRequest(decoded)) {
+            throw new RequestFailedException(
+                    "clients may not send this %s; use the client of the servers' model"
+                            .formatted(decoded.getClass().getSimpleName()));
+        }
+        var reception = Reception.SKIPPED;
+        begin(at);
+        try {
+            reception = deliver(source, decoded);
+        } catch (RuntimeException | Error e) {
+            undo("for " + decoded.getClass().getSimpleName(), e, isFromClient);
+        } finally {
+            received = null;
+        }
         if (reception == Reception.SKIPPED && message.length <= MAX_CACHED_LENGTH) {
             skipped.put(message, decoded);
             if (skipped.size() > CACHED_MESSAGES) {
@@ -120,19 +172,70 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
         return reception;
     }
 
-    private Reception deliver(HostName source, M decoded, long at) {
-        if (listener == null) {
-            return reception(receive(new HostId(source.role(), source.index()), decoded));
-        }
-        last = saved();
-        sent = out.size();
-        received = new Letter(source, decoded);
+    private Reception deliver(HostName source, M decoded) {
+        received = listener == null ? null : new Letter(source, decoded);
         var isTaken = receive(new HostId(source.role(), source.index()), decoded);
         if (isTaken && received != null) {
-            listener.kept(at, received);
+            isReporting = true;
+            listener.kept(now, received);
         }
-        received = null;
         return reception(isTaken);
+    }
+
+    @Override
+    public final Optional<String> call(byte[] action, long at) {
+        var from = ByteReader.ofAny(action);
+        var name = "";
+        begin(at);
+        try {
+            name = from.string();
+            return call(name, from) instanceof Step.Skipped(var reason)
+                    ? Optional.of(reason)
+                    : Optional.empty();
+        } catch (MalformedMessageException e) {
+            throw new RequestFailedException("invalid arguments: " + e.getMessage());
+        } catch (RuntimeException | Error e) {
+            undo(name, e, true);
+            throw e;
+        }
+    }
+
+    /// Notes what [#undo] returns to.
+    private void begin(long at) {
+        now = at;
+        last = saved();
+        sent = out.size();
+        seed = choice.seed();
+        isReporting = false;
+    }
+
+    /// Undoes the step of an action that threw, or rethrows if the server must stop.
+    ///
+    /// A lack of memory may not recur in a replay, so only a request survives it: a failed
+    /// request is not journaled.
+    ///
+    /// @throws RequestFailedException if the step was that of a request
+    private void undo(String action, Throwable cause, boolean isRequest) {
+        var isUndoable =
+                cause instanceof RuntimeException
+                        || cause instanceof AssertionError
+                        || cause instanceof StackOverflowError
+                        || cause instanceof OutOfMemoryError && isRequest;
+        if (supervisor == null || isReporting || !isUndoable || !rollBack(last)) {
+            if (cause instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) cause;
+        }
+        out.cut(sent);
+        encoded.subList(Math.min(sent, encoded.size()), encoded.size()).clear();
+        choice.seed(seed);
+        supervisor.actionThrew(action, cause, isRequest);
+        if (isRequest) {
+            var failure = new RequestFailedException("action %s threw %s".formatted(action, cause));
+            failure.initCause(cause);
+            throw failure;
+        }
     }
 
     private static Reception reception(boolean isTaken) {
@@ -158,22 +261,36 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     @Override
     public final boolean act(long at, Map<String, Boolean> isExpired) {
         timers = isExpired;
-        now = at;
         moved = false;
         repeated = false;
-        last = saved();
-        sent = out.size();
-        seed = choice.seed();
-        tryAll();
+        finishedActions = 0;
+        begin(at);
+        while (!tryRemaining()) {
+            finishedActions = startedActions;
+        }
         if (repeated) {
             quietUntil = now + PAUSE;
         }
         return moved;
     }
 
-    /// Returns false if the action must wait for its timer.
+    /// Returns false if an action threw, so that the later ones are still to be tried.
+    private boolean tryRemaining() {
+        startedActions = 0;
+        try {
+            tryAll();
+            return true;
+        } catch (RuntimeException | Error e) {
+            undo(polledAction, e, false);
+            return false;
+        }
+    }
+
+    /// Returns false if the action must wait for its timer, or has been tried in this round.
     protected final boolean isDue(String action) {
-        return timers.isEmpty() || timers.getOrDefault(action, true);
+        polledAction = action;
+        return ++startedActions > finishedActions
+                && (timers.isEmpty() || timers.getOrDefault(action, true));
     }
 
     /// Handles the result of a polled action. An action that sends without changing the state
@@ -186,8 +303,7 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
             var changes = StateChange.isBetween(last, next);
             var hasTimer = timers.containsKey(action);
             if (changes || out.size() > sent && (hasTimer || now >= quietUntil)) {
-                actionListener.accept(action);
-                tell(action, parameters, next);
+                commit(action, parameters, next);
                 last = next;
                 moved = true;
                 repeated |= !changes && !hasTimer;
@@ -205,20 +321,37 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
         if (!step.wasTaken()) {
             return false;
         }
-        actionListener.accept(action);
-        if (listener != null) {
-            tell(action, parameters, saved());
-            received = null;
-        }
+        commit(action, parameters, listener == null ? null : saved());
+        received = null;
         return true;
     }
 
-    private void tell(String action, Object[] parameters, S next) {
+    /// Handles the result of an action that the application triggered.
+    protected final Step called(String action, Step step, Object... parameters) {
+        took(action, step, parameters);
+        return step;
+    }
+
+    /// Completes a step. Its messages are encoded first, because that may throw too.
+    private void commit(String action, Object[] parameters, S next) {
+        encodeNewPackets();
+        isReporting = true;
+        actionListener.accept(action);
         if (listener != null) {
             var letters = out.since(sent).stream().map(AbstractHost::letter).toList();
             listener.took(
                     new StepListener.TakenStep(
                             now, action, List.of(parameters), received, letters, last, next));
+        }
+        isReporting = false;
+    }
+
+    private void encodeNewPackets() {
+        for (int i = encoded.size(); i < out.size(); i++) {
+            var packet = out.get(i);
+            var isSame = i > 0 && out.get(i - 1).message() == packet.message();
+            var bytes = isSame ? encoded.get(i - 1).message() : encode(packet.message());
+            encoded.add(new Sent(name(packet.destination()), bytes));
         }
     }
 
@@ -256,15 +389,11 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
 
     @Override
     public final List<Sent> drain() {
-        var packets = out.drain();
-        var sent = new ArrayList<Sent>(packets.size());
-        for (int i = 0; i < packets.size(); i++) {
-            var packet = packets.get(i);
-            var to = name(packet.destination());
-            var isSame = i > 0 && packets.get(i - 1).message() == packet.message();
-            sent.add(new Sent(to, isSame ? sent.get(i - 1).message() : encode(packet.message())));
-        }
-        return sent;
+        encodeNewPackets();
+        out.cut(0);
+        var drained = encoded;
+        encoded = new ArrayList<>();
+        return drained;
     }
 
     @Override

@@ -26,6 +26,11 @@ public final class Outbox {
         return packets.size();
     }
 
+    /// Returns the buffered packet at an index.
+    public Packet<Message> get(int index) {
+        return packets.get(index);
+    }
+
     /// Returns the packets after the first `size`.
     public List<Packet<Message>> since(int size) {
         return List.copyOf(packets.subList(size, packets.size()));
