@@ -6,6 +6,7 @@ import com.google.common.reflect.TypeToken;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.Fault;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Network;
@@ -289,9 +290,13 @@ public record Model(
                 Optional.of(type.cast(protocolInstance)));
     }
 
-    /// Returns true for an action that is omitted from generated code because it reads the
-    /// search bounds, in a protocol that declares a separate parameters record.
+    /// Returns true for an action that is omitted from generated code because it is a [Fault], or
+    /// reads the search bounds in a protocol that declares a separate parameters record.
     public boolean isOfSearch(ActionType action) {
+        var fault = action.record().getAnnotation(Fault.class);
+        if (fault != null && fault.value()) {
+            return true;
+        }
         return bounds.parameters().isPresent()
                 && action.parameters().stream()
                         .anyMatch(parameter -> parameter.type() == bounds.record());

@@ -1,0 +1,21 @@
+package dev.ironwright.protocols;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Marks an action that models a fault or an attacker. Generated servers never take it. Searches
+/// and proofs ignore the annotation.
+///
+/// ```java
+/// @Fault
+/// record Crash() implements HostAction<Replica> { … }
+/// ```
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Fault {
+
+    /// False declares that an action belongs to the protocol, although its name suggests a fault.
+    boolean value() default true;
+}
