@@ -48,13 +48,15 @@ public record UpgradeCheck(
         }
     }
 
-    /// Compares two values of a property, ignoring the spelling of parameters.
+    /// Compares two values of a property, ignoring the spelling of parameters, and the values of
+    /// those that no server code reads.
     static boolean isSameValue(HostCode code, String propertyKey, String first, String second) {
         if (!propertyKey.startsWith(PARAMETER_KEY_PREFIX)) {
             return first.equals(second);
         }
         var name = propertyKey.substring(PARAMETER_KEY_PREFIX.length());
-        return code.canonicalParameter(name, first).equals(code.canonicalParameter(name, second));
+        return code.canonicalParameter(name, first).equals(code.canonicalParameter(name, second))
+                || UnreadParameters.of(code.getClass()).contains(name);
     }
 
     private void rejectUnsafeChange(String propertyKey, String storedValue, String currentValue)
