@@ -45,6 +45,7 @@ public final class HtmlManual {
                     "existing-code",
                     "conform",
                     "running",
+                    "embedding",
                     "key-value",
                     "operations",
                     "upgrading",

@@ -9,6 +9,7 @@ import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The JSON form of a request's components. A record is an object, an empty `Optional` is `null`,
-/// and a value of a sealed interface is an object whose only key is the name of its type.
+/// and a record of a sealed interface is an object whose only key is the name of its type.
 final class JsonValues {
 
     private static final Gson GSON =
@@ -102,13 +103,20 @@ final class JsonValues {
 
         @Override
         public void write(JsonWriter out, Object value) throws IOException {
-            var type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
-            GSON.toJson(value, type, out.beginObject().name(type.getSimpleName()));
-            out.endObject();
+            if (value instanceof Enum<?> constant) {
+                out.value(constant.name());
+            } else {
+                var type = value.getClass();
+                GSON.toJson(value, type, out.beginObject().name(type.getSimpleName()));
+                out.endObject();
+            }
         }
 
         @Override
         public Object read(JsonReader in) throws IOException {
+            if (in.peek() == JsonToken.STRING) {
+                return constant(in.nextString());
+            }
             in.beginObject();
             var name = in.nextName();
             var type =
@@ -119,6 +127,15 @@ final class JsonValues {
             Object value = GSON.fromJson(in, type);
             in.endObject();
             return value;
+        }
+
+        private Object constant(String name) {
+            return concreteTypes(sealedType).stream()
+                    .filter(Class::isEnum)
+                    .flatMap(type -> Stream.<Object>of(type.getEnumConstants()))
+                    .filter(it -> ((Enum<?>) it).name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new JsonParseException("unknown constant " + name));
         }
     }
 }

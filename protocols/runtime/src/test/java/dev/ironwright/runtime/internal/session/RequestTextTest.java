@@ -1,0 +1,65 @@
+package dev.ironwright.runtime.internal.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+class RequestTextTest {
+
+    sealed interface Shape {}
+
+    record Circle(double radius) implements Shape {}
+
+    enum Unit implements Shape {
+        POINT
+    }
+
+    sealed interface Request {}
+
+    record Ping(long id) implements Request {}
+
+    record Put(int id, String key, Optional<Set<Long>> values, boolean force) implements Request {}
+
+    record Draw(int id, List<Shape> shapes, Map<Circle, Unit> units) implements Request {}
+
+    @Test
+    void textOfARequestParsesToThatRequest() {
+        var requests =
+                List.<Record>of(
+                        new Ping(1),
+                        new Put(1, "", Optional.empty(), false),
+                        new Put(1, "a \"b\" \\ ]{ \n東京", Optional.of(Set.of(1L, 2L)), true),
+                        new Put(1, "x".repeat(1 << 20), Optional.empty(), false),
+                        new Draw(
+                                1,
+                                List.of(new Circle(0.5), Unit.POINT),
+                                Map.of(new Circle(2), Unit.POINT)));
+        for (var request : requests) {
+            assertEquals(request, RequestText.parse(RequestText.of(request), Request.class));
+        }
+    }
+
+    @Test
+    void errorListsTheRequestsOrNamesTheComponent() {
+        assertEquals(
+                "the request is not valid; write one of: Ping, Put <key> <values> <force>,"
+                        + " Draw <shapes> <units>",
+                errorOf("Get k"));
+        assertEquals(
+                "yes is not a valid force; write a JSON value of the type boolean",
+                errorOf("Put k null yes"));
+    }
+
+    private static String errorOf(String text) {
+        return assertThrows(
+                        IllegalArgumentException.class,
+                        () -> RequestText.parse(text, Request.class))
+                .getMessage();
+    }
+}
