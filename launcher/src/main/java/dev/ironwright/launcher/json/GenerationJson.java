@@ -3,6 +3,7 @@ package dev.ironwright.launcher.json;
 import dev.ironwright.invariants.internal.generate.GenerationResult;
 import dev.ironwright.invariants.internal.generate.Verification;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.protocols.generator.internal.ServerTrial;
 
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,31 @@ public record GenerationJson(
         String message,
         List<String> warnings,
         List<String> files,
+        Optional<SimulationJson> simulation,
         Optional<VerificationJson> verification) {
+
+    record SimulationJson(
+            int servers,
+            long simulatedMillis,
+            long steps,
+            List<String> requests,
+            int answered,
+            boolean reachedLimit,
+            Optional<String> failure) {
+
+        static Optional<SimulationJson> of(ServerTrial trial) {
+            return trial.result()
+                    .map(it ->
+                            new SimulationJson(
+                                    trial.plan().servers().size(),
+                                    it.millis(),
+                                    it.steps(),
+                                    trial.plan().requests(),
+                                    it.answered(),
+                                    it.reachedLimit(),
+                                    it.failure()));
+        }
+    }
 
     record VerificationJson(
             List<ClaimJson> claims,
@@ -74,6 +99,7 @@ public record GenerationJson(
                 result.writtenProject()
                         .map(GenerationResult.WrittenProject::filePaths)
                         .orElse(List.of()),
+                result.trial().flatMap(SimulationJson::of),
                 result.verification().map(VerificationJson::of));
     }
 }

@@ -144,7 +144,7 @@ class TimedServersTest {
             assertTrue(output.contains("@Triggered(Trigger.PERIODIC)"), output);
             assertFalse(output.contains("StartElection has a timer"), output);
         }
-        var sample = GeneratedSamples.of("raft-election");
+        var sample = GeneratedSamples.code("raft-election");
         assertFalse(ServerTrial.describeTimers(sample).isEmpty());
         assertEquals(
                 List.of(), ServerTrial.timerWarnings(sample, Loader.load("raft-election").model()));

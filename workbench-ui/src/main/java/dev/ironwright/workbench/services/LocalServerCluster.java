@@ -95,8 +95,7 @@ final class LocalServerCluster implements ServerCluster {
                                 instance,
                                 configuration.log().orElseThrow(),
                                 configuration.servers().size());
-                var warnings =
-                        new ArrayList<>(ServerTrial.timerWarnings(hostCode, loadedModel.model()));
+                var warnings = new ArrayList<>(ServerTrial.modelWarnings(hostCode, instance));
                 BusyActions.warning(hostCode, configuration.servers(), configuration.parameters())
                         .ifPresent(warnings::add);
                 var warning = warnings.stream().reduce((first, next) -> first + "\n" + next);

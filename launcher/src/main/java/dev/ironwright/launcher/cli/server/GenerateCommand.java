@@ -24,6 +24,7 @@ import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.text.HeaderText;
 import dev.ironwright.launcher.text.ProgressText;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.BoundsType;
 
@@ -62,6 +63,14 @@ public final class GenerateCommand implements Command {
                         "--keep",
                         "keeps manual edits in DIR if they still agree" + " with the model"),
                 OutputFile.forceOption(),
+                OptionSpecs.valueOption(
+                        "--package", "NAME", "the Java package; later exports to DIR keep it"),
+                OptionSpecs.valueOption(
+                        "--coordinates",
+                        "G:A[:V]",
+                        "the Maven group, artifact and version; also kept"),
+                OptionSpecs.flagOption(
+                        "--no-simulation", "skips the simulation of the servers, and its test"),
                 OptionSpecs.setBoundOption(),
                 OptionSpecs.networkOption(),
                 OptionSpecs.choiceOption(
@@ -97,6 +106,7 @@ public final class GenerateCommand implements Command {
                 options.stringValue("--out")
                         .map(Path::of)
                         .orElseThrow(GenerateCommand::missingOutputDirectory);
+        var names = exportNames(options);
         var modelChoice = ModelChoice.of(options);
         var searchPlan = options.searchOptions().toPlan();
         var rerunCommand = rerunCommand(modelChoice, options);
@@ -116,7 +126,9 @@ public final class GenerateCommand implements Command {
                         outputFolder,
                         options.hasOption("--keep"),
                         OutputFile.isForced(options),
-                        rerunCommand);
+                        rerunCommand,
+                        names,
+                        !options.hasOption("--no-simulation"));
         var generation =
                 new CodeGeneration(
                         loadedModel.modelName(),
@@ -144,6 +156,20 @@ public final class GenerateCommand implements Command {
             console.print(generationResult.document());
         }
         return exitCode(generationResult.status());
+    }
+
+    private static ExportNames exportNames(ParsedOptions options) {
+        var packageName = options.stringValue("--package");
+        if (packageName.isPresent() && !ExportNames.isValidPackage(packageName.get())) {
+            throw OptionException.invalidValue(
+                    "--package", packageName.get(), ExportNames.VALID_PACKAGES);
+        }
+        var coordinates = options.stringValue("--coordinates");
+        if (coordinates.isPresent() && !ExportNames.areValidCoordinates(coordinates.get())) {
+            throw OptionException.invalidValue(
+                    "--coordinates", coordinates.get(), ExportNames.VALID_COORDINATES);
+        }
+        return new ExportNames(packageName, coordinates);
     }
 
     private static CodeGeneration.ClaimOptions claimOptions(
@@ -187,7 +213,7 @@ public final class GenerateCommand implements Command {
             case WRITTEN -> ExitCode.OK;
             case DIFFERENT -> ExitCode.DIFFERS;
             case CANCELLED -> ExitCode.INTERRUPTED;
-            case MODEL_FAILED -> ExitCode.STEP_FAILED;
+            case MODEL_FAILED, SERVERS_FAILED -> ExitCode.STEP_FAILED;
         };
     }
 
@@ -200,6 +226,9 @@ public final class GenerateCommand implements Command {
                 .addArgument(modelChoice.modelName())
                 .addClassPath(modelChoice.classPath())
                 .addOption("--out", options.stringValue("--out"))
+                .addOption("--package", options.stringValue("--package"))
+                .addOption("--coordinates", options.stringValue("--coordinates"))
+                .addFlag("--no-simulation", options.hasOption("--no-simulation"))
                 .addBoundSettings(modelChoice.boundSettings())
                 .addOption("--network", options.stringValue("--network"))
                 .addOptions(options.hasOption("--keep") ? Map.of("--keep", "") : Map.of())

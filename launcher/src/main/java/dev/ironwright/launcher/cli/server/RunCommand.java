@@ -113,7 +113,7 @@ public final class RunCommand implements Command {
         }
         var loadedModel = loadModel(parsedOptions);
         var generatedServers = compileServers(loadedModel, parsedOptions, console);
-        ServerTrial.timerWarnings(generatedServers.code(), loadedModel.instance().model())
+        ServerTrial.modelWarnings(generatedServers.code(), loadedModel.instance())
                 .forEach(text -> console.printErr(LineWrapper.wrap("Warning: " + text, "")));
         if (loadedModel.instance().setup().excluding(List.of()).isPresent()) {
             console.printErr(

@@ -2,6 +2,7 @@ package dev.ironwright.protocols.generator;
 
 import dev.ironwright.protocols.generator.cells.Target;
 import dev.ironwright.protocols.generator.parts.Readme;
+import dev.ironwright.protocols.generator.parts.RepositoryFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,6 +114,31 @@ public record GeneratedProject(
                                         : file)
                         .toList();
         return new GeneratedProject(name, updatedFiles, actions, hosts, types);
+    }
+
+    /// Returns a copy with an additional file.
+    public GeneratedProject withFile(GeneratedFile file) {
+        var allFiles = new ArrayList<>(files);
+        allFiles.add(file);
+        return new GeneratedProject(name, allFiles, actions, hosts, types);
+    }
+
+    /// Returns a copy without a `.gitignore` if the user has put one into the folder.
+    /// For internal use; this member is not public API.
+    public GeneratedProject withoutOwnGitignoreOf(Path folder) {
+        var path = RepositoryFiles.GITIGNORE;
+        try {
+            if (!Files.exists(folder.resolve(path))
+                    || new ProjectWriter(folder).wasGenerated(path)) {
+                return this;
+            }
+        } catch (IOException e) {
+            throw new GenerationException(
+                    "cannot read the generated project in %s: %s".formatted(folder, e.getMessage()),
+                    e);
+        }
+        var otherFiles = files.stream().filter(file -> !file.path().equals(path)).toList();
+        return new GeneratedProject(name, otherFiles, actions, hosts, types);
     }
 
     /// Returns a copy that includes the server runtime's sources, so that it builds standalone.

@@ -6,6 +6,7 @@ import com.google.common.cache.CacheBuilder;
 import dev.ironwright.protocols.generator.cells.SortOrders;
 import dev.ironwright.protocols.generator.compile.Compiled;
 import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.generator.parts.Project;
 import dev.ironwright.protocols.generator.parts.Projects;
 import dev.ironwright.protocols.generator.source.ModelSource;
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
 /// ```
 public final class Generator {
 
-    private record ModelKey(String modelName, List<SourceFile> sourceFiles) {}
+    private record ModelKey(String modelName, List<SourceFile> sourceFiles, ExportNames names) {}
 
     /// Recent results. Several workbench views request the same project.
     private static final Cache<ModelKey, GeneratedProject> PROJECT_CACHE =
@@ -48,34 +49,40 @@ public final class Generator {
     /// @throws GenerationException if the model has no source code or uses an unsupported
     ///   feature, such as shared variables
     public static GeneratedProject generate(Loaded compiledModel) {
+        return generate(compiledModel, ExportNames.DEFAULT);
+    }
+
+    /// Generates a project with the given package and Maven coordinates.
+    /// For internal use; this member is not public API.
+    public static GeneratedProject generate(Loaded compiledModel, ExportNames names) {
         var cacheKey =
-                new ModelKey(compiledModel.name(), List.copyOf(compiledModel.sources().files()));
+                new ModelKey(
+                        compiledModel.name(), List.copyOf(compiledModel.sources().files()), names);
         if (!Loader.classPath(compiledModel.model()).isEmpty()) {
             // A library may be rebuilt while the sources stay the same.
-            return generate(cacheKey.modelName, compiledModel.model(), cacheKey.sourceFiles);
+            return generate(cacheKey, compiledModel.model());
         }
         var cachedProject = PROJECT_CACHE.getIfPresent(cacheKey);
         if (cachedProject != null) {
             return cachedProject;
         }
-        var generatedProject =
-                generate(cacheKey.modelName, compiledModel.model(), cacheKey.sourceFiles);
+        var generatedProject = generate(cacheKey, compiledModel.model());
         PROJECT_CACHE.put(cacheKey, generatedProject);
         return generatedProject;
     }
 
-    private static GeneratedProject generate(
-            String modelName, Model model, List<SourceFile> sourceFiles) {
+    private static GeneratedProject generate(ModelKey key, Model model) {
+        var modelName = key.modelName;
         try {
             var instance = model.within(Map.of(), Optional.empty());
             RoleCollector.rejectSharedState(modelName, instance);
             SortOrders.requireNaturalInitially(instance);
             var modelSource =
                     ModelSource.read(
-                            model, sourceFiles.stream().map(Generator::withoutFolder).toList());
+                            model, key.sourceFiles.stream().map(Generator::withoutFolder).toList());
             var roles = RoleCollector.collectRoles(modelSource, instance);
             return ProjectConverter.toGeneratedProject(
-                    modelName, generateCompilableProject(modelName, modelSource, roles, instance));
+                    modelName, generateCompilableProject(key, modelSource, roles, instance));
         } catch (Ungeneratable e) {
             throw new GenerationException(e.getMessage() + " (model " + modelName + ")", e);
         }
@@ -91,10 +98,13 @@ public final class Generator {
     /// generated for an action has compile errors, tries again with that action's source code
     /// copied unchanged instead of translated.
     private static Project generateCompilableProject(
-            String modelName, ModelSource modelSource, List<Role> roles, Instance instance) {
+            ModelKey key, ModelSource modelSource, List<Role> roles, Instance instance) {
+        var modelName = key.modelName;
         var verbatimActions = new HashSet<String>();
         while (true) {
-            var project = Projects.of(modelSource, roles, modelName, instance, verbatimActions);
+            var project =
+                    Projects.of(
+                            modelSource, roles, modelName, instance, verbatimActions, key.names);
             var errors = compileErrors(project);
             if (errors.isEmpty()) {
                 return project;
@@ -106,6 +116,13 @@ public final class Generator {
                                             + " --class-path; add the sources that the actions and"
                                             + " states need to the model's project")
                                     .formatted(modelName));
+                }
+                if (key.names.packageName().isPresent()) {
+                    throw new GenerationException(
+                            ("the generated code does not compile in the package %s, whose name a"
+                                            + " variable or class may hide; choose another"
+                                            + " --package. The errors are: %s")
+                                    .formatted(project.base(), errors));
                 }
                 throw new GenerationException(
                         "the generated code does not compile;"

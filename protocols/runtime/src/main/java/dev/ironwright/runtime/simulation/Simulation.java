@@ -7,6 +7,7 @@ import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.LoopOptions;
+import dev.ironwright.runtime.StepListener;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -74,12 +78,17 @@ public final class Simulation {
 
     /// Creates a simulation without starting it.
     public Simulation(long seed, Plan plan, Faults faults) {
+        this(seed, plan, faults, Optional.empty());
+    }
+
+    /// @param warningSink receives the servers' warnings, which otherwise fail the simulation
+    Simulation(long seed, Plan plan, Faults faults, Optional<Consumer<String>> warningSink) {
         this.seed = seed;
         this.faults = faults;
         scheduler = new EventScheduler(new SplittableRandom(seed));
         network = new SimulatedNetwork(scheduler, faults, plan.servers::contains);
         var options =
-                LoopOptions.defaults(this::failOnUnexpectedWarning)
+                LoopOptions.defaults(warningSink.orElse(this::failOnUnexpectedWarning))
                         .withBytesPerPeer(plan.bytesPerPeer);
         for (var name : plan.servers) {
             var setup = new HostSetup(plan.code, name, plan.servers, plan.parameters);
@@ -138,6 +147,15 @@ public final class Simulation {
                     e);
         } finally {
             hosts.forEach(SimulatedHost::closeStepLog);
+        }
+    }
+
+    /// Runs a simulation without faults until `isDone`, and observes each server's steps.
+    void runObserved(Function<Host, StepListener> observer, BooleanSupplier isDone) {
+        startHostsAndFaults();
+        hosts.forEach(host -> host.loop().watch(observer.apply(host.loop().host())));
+        while (!isDone.getAsBoolean()) {
+            scheduler.runNextEvent();
         }
     }
 

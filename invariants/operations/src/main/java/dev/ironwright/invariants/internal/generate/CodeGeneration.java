@@ -19,13 +19,17 @@ import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.KeptEdits;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
+import dev.ironwright.protocols.generator.internal.TrialPlan;
+import dev.ironwright.protocols.generator.internal.TrialRequests;
+import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Loaded;
 
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/// Checks a model, compares its implementation with it, and writes the project if they agree.
+/// Checks a model, compares its implementation with it, and writes the project if they agree
+/// and its servers pass a brief simulation.
 ///
 /// @param modelArgument the model as named on the command line
 /// @param explicitBounds the bounds that the user set, including any set to their defaults
@@ -49,8 +53,29 @@ public record CodeGeneration(
     /// @param keepsEditedFiles whether edited files are compared and kept
     /// @param overwritesFiles whether existing files are replaced
     /// @param commandLine the equivalent command line, for the project's README
+    /// @param names the names that replace those of an earlier export to the folder
+    /// @param simulatesServers whether the servers must pass a trial, which becomes a test
     public record OutputOptions(
-            Path folder, boolean keepsEditedFiles, boolean overwritesFiles, String commandLine) {}
+            Path folder,
+            boolean keepsEditedFiles,
+            boolean overwritesFiles,
+            String commandLine,
+            ExportNames names,
+            boolean simulatesServers) {
+
+        /// Keeps the names of an earlier export, and simulates the servers.
+        public OutputOptions(
+                Path folder,
+                boolean keepsEditedFiles,
+                boolean overwritesFiles,
+                String commandLine) {
+            this(folder, keepsEditedFiles, overwritesFiles, commandLine, ExportNames.DEFAULT, true);
+        }
+
+        private ExportNames effectiveNames() {
+            return names.or(RenamedExport.recordedNames(folder));
+        }
+    }
 
     /// What is known, attempted and required of the claims.
     ///
@@ -73,11 +98,11 @@ public record CodeGeneration(
         var instance = modelCheck.instance();
         var project =
                 ServerParameters.withDefaults(
-                        Generator.generate(loadedModel),
+                        Generator.generate(loadedModel, outputOptions.effectiveNames()),
                         ServerDefaults.serverDefaults(loadedModel, instance, explicitBounds));
         var edits =
                 outputOptions.keepsEditedFiles
-                        ? KeptEdits.in(outputOptions.folder, withRuntimeAndModel(project))
+                        ? KeptEdits.in(outputOptions.folder, complete(project, Optional.empty()))
                         : KeptEdits.NONE;
         var editedFiles = edits.files();
         var search =
@@ -154,12 +179,31 @@ public record CodeGeneration(
                 refutation, new ProofAttempt(loadedModel, refutation).run(control, _ -> {}));
     }
 
-    private GeneratedProject withRuntimeAndModel(GeneratedProject project) {
+    private Optional<TrialReport> tryServers(GeneratedProject project, Report report) {
+        if (project.server().isEmpty()) {
+            return Optional.empty();
+        }
+        var instance = report.instance();
+        var requests = TrialRequests.of(instance, report.cells());
+        var trial = ServerTrial.of(project, instance, requests, outputOptions.simulatesServers);
+        return Optional.of(new TrialReport(trial, instance.setup()));
+    }
+
+    /// Adds the runtime, the model and the simulation test.
+    ///
+    /// @param trial empty before the trial, when only the test's path matters
+    private GeneratedProject complete(GeneratedProject project, Optional<TrialReport> trial) {
         var withRuntime =
                 outputOptions.keepsEditedFiles
                         ? project.withRuntimeKeepingEditsIn(outputOptions.folder)
                         : project.withRuntime();
-        return new ModelSourceCopy(loadedModel).addTo(withRuntime);
+        var result = new ModelSourceCopy(loadedModel).addTo(withRuntime);
+        if (trial.isPresent()) {
+            result = trial.get().addTo(result);
+        } else if (project.server().isPresent() && outputOptions.simulatesServers) {
+            result = result.withFile(TrialPlan.EMPTY.testFile(project.server().get(), false));
+        }
+        return result.withoutOwnGitignoreOf(outputOptions.folder);
     }
 
     private GenerationResult compareAndWrite(
@@ -188,18 +232,18 @@ public record CodeGeneration(
         stepCollector.samplingNotes().forEach(document::addNote);
         return switch (conformanceResult) {
             case Conformance.Same(var comparisonCounts) -> {
+                var trial = tryServers(projectWithEdits, report);
+                trial.ifPresent(document::addTrial);
+                var failure = trial.flatMap(TrialReport::failure);
+                if (failure.isPresent() || control.stopped()) {
+                    yield failure.map(document::failedServersResult)
+                            .orElseGet(document::cancelledResult);
+                }
                 var evidence =
                         evidenceFrom(report, document.verdictLabel(), comparisonCounts.cells());
-                var fullProject = withRuntimeAndModel(project.checked(evidence));
+                var fullProject = complete(project.checked(evidence), trial);
                 writeProject(fullProject, edits, document);
                 project.missingServerNotice().ifPresent(document::addMissingServerNotice);
-                for (var timer : ServerTrial.describeTimers(projectWithEdits)) {
-                    document.addNote(new Sentence(Severity.NEUTRAL, "timer: ", timer));
-                }
-                ServerTrial.timerWarnings(projectWithEdits, loadedModel.model())
-                        .forEach(text -> document.addNote(Sentence.caution("Warning: ", text)));
-                ServerTrial.warning(projectWithEdits, loadedModel.model())
-                        .ifPresent(text -> document.addNote(Sentence.caution("Warning: ", text)));
                 yield document.writtenResult(
                         comparisonCounts,
                         GenerationResult.WrittenProject.of(fullProject, outputOptions.folder));
@@ -231,6 +275,12 @@ public record CodeGeneration(
 
     private void writeProject(
             GeneratedProject project, KeptEdits edits, GenerationDocument document) {
+        RenamedExport.warnings(
+                        outputOptions.folder,
+                        project,
+                        outputOptions.effectiveNames(),
+                        edits.files())
+                .forEach(text -> document.addNote(Sentence.caution("Warning: ", text)));
         if (outputOptions.overwritesFiles) {
             project.replaceIn(outputOptions.folder);
         } else {

@@ -23,6 +23,7 @@ import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.HandWritten;
+import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -40,6 +41,7 @@ final class GenerationDocument {
     private final Optional<TitledTrace> counterexample;
     private Optional<WrittenProject> writtenProject = Optional.empty();
     private Optional<Verification> verification = Optional.empty();
+    private Optional<ServerTrial> trial = Optional.empty();
     private ClaimEvidence evidence = ClaimEvidence.NONE;
 
     GenerationDocument(Report report, HandWritten editedFiles) {
@@ -138,6 +140,24 @@ final class GenerationDocument {
                 Sentence.bad(
                         "Not exported: ",
                         "the claims do not meet --require; nothing was written."));
+    }
+
+    void addTrial(TrialReport trialReport) {
+        trial = Optional.of(trialReport.trial());
+        trialReport.notes().forEach(this::addNote);
+    }
+
+    GenerationResult failedServersResult(String failure) {
+        out.addText(verdictSentence().toString());
+        out.addText(Severity.BAD, 1, "In the simulation: " + failure);
+        return buildResult(
+                Status.SERVERS_FAILED,
+                Sentence.bad(
+                        "Servers fail: ",
+                        "a simulated server stopped or an action threw; nothing was written."
+                                + " Servers ignore the search's constraints, and have real clients"
+                                + " and clocks. Correct the model, or export it with generate"
+                                + " --no-simulation."));
     }
 
     void addMissingServerNotice(String notice) {
@@ -260,6 +280,7 @@ final class GenerationDocument {
                 counterexample,
                 writtenProject,
                 verification,
+                trial,
                 evidence);
     }
 }

@@ -6,6 +6,7 @@ import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.generator.GeneratedFile;
 import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.internal.ServerTrial;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Optional;
 /// @param counterexample the trace of the model check's violation or error
 /// @param writtenProject the project in the output folder, if the status is `WRITTEN`
 /// @param verification the status of the claims, unless the check failed or was cancelled
+/// @param trial the trial of the servers, if the project has servers and matches the model
 /// @param evidence the earlier results, with those of this run
 public record GenerationResult(
         Status status,
@@ -24,6 +26,7 @@ public record GenerationResult(
         Optional<TitledTrace> counterexample,
         Optional<WrittenProject> writtenProject,
         Optional<Verification> verification,
+        Optional<ServerTrial> trial,
         ClaimEvidence evidence) {
 
     /// A project on disk.
@@ -57,6 +60,8 @@ public record GenerationResult(
         /// The claims do not meet the requirement.
         UNVERIFIED,
         MODEL_FAILED,
+        /// A simulated server stopped, or one of its actions threw.
+        SERVERS_FAILED,
         CANCELLED
     }
 }

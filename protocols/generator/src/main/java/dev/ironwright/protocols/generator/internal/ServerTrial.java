@@ -1,32 +1,112 @@
 package dev.ironwright.protocols.generator.internal;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.Triggered;
 import dev.ironwright.protocols.generator.GeneratedProject;
-import dev.ironwright.protocols.generator.compile.InMemory;
-import dev.ironwright.protocols.generator.compile.MemoryLoader;
+import dev.ironwright.protocols.generator.GeneratedServers;
+import dev.ironwright.protocols.generator.GenerationException;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.runtime.ActionTimer;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.simulation.BusyActions;
+import dev.ironwright.runtime.simulation.TrialRun;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/// Loads a generated project's servers in memory, to report when they take their actions.
-public final class ServerTrial {
+/// The findings from loading a generated project's servers and running them briefly.
+///
+/// @param timers a description of each timer
+/// @param result the outcome of the simulation, unless it was skipped
+public record ServerTrial(
+        List<String> timers,
+        List<String> warnings,
+        TrialPlan plan,
+        Optional<TrialRun.Result> result) {
 
-    private ServerTrial() {}
+    /// Loads and tries the servers of a project, which must have servers and compile.
+    ///
+    /// @param requests the texts that a client sends; see [TrialRequests]
+    /// @param simulates whether to run the [TrialRun]
+    public static ServerTrial of(
+            GeneratedProject project, Instance instance, List<String> requests, boolean simulates) {
+        try {
+            // The code digest and the extension classes are read as resources.
+            var folder = Files.createTempDirectory("ironwright-trial");
+            try {
+                var code = GeneratedServers.compile(project, folder).code();
+                return of(code, instance, TrialPlan.of(project, code, requests), simulates);
+            } finally {
+                MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+            }
+        } catch (IOException e) {
+            throw new GenerationException(
+                    "cannot write the servers' classes to a temporary folder: %s; check the permissions and free space"
+                            .formatted(e.getMessage()),
+                    e);
+        }
+    }
+
+    private static ServerTrial of(
+            HostCode code, Instance instance, TrialPlan plan, boolean simulates) {
+        var warnings = new ArrayList<>(modelWarnings(code, instance));
+        BusyActions.warning(code, plan.servers(), plan.parameters()).ifPresent(warnings::add);
+        if (!simulates || plan.servers().isEmpty()) {
+            return new ServerTrial(describeTimers(code), warnings, plan, Optional.empty());
+        }
+        var requests =
+                plan.requests().stream()
+                        .takeWhile(it -> isSendable(it, code, plan, warnings))
+                        .toList();
+        return new ServerTrial(
+                describeTimers(code),
+                warnings,
+                new TrialPlan(plan.servers(), plan.parameters(), requests),
+                Optional.of(TrialRun.run(code, plan.servers(), plan.parameters(), requests)));
+    }
+
+    /// Returns false, and adds a warning, if a client session rejects the request.
+    private static boolean isSendable(
+            String request, HostCode code, TrialPlan plan, List<String> warnings) {
+        try {
+            code.session(new HostName("client", 0), plan.servers(), plan.parameters())
+                    .ask(TrialRun.encode(request));
+            return true;
+        } catch (RuntimeException e) {
+            warnings.add(
+                    "the simulation omits the request '%s' and later ones, because the client rejects it: %s"
+                            .formatted(request, e.getMessage()));
+            return false;
+        }
+    }
+
+    /// Returns why a server stopped, or what an action threw.
+    public Optional<String> failure() {
+        return result.flatMap(TrialRun.Result::failure);
+    }
+
+    /// Returns the first request that the simulated client got no response to.
+    public Optional<String> unansweredRequest() {
+        return result.flatMap(it -> plan.requests().stream().skip(it.answered()).findFirst());
+    }
+
+    /// Returns the warnings about actions that servers may take at other times than intended.
+    public static List<String> modelWarnings(HostCode code, Instance instance) {
+        return timerWarnings(code, instance.model());
+    }
 
     /// Describes each timer, including those that only the name of an action implies.
-    public static List<String> describeTimers(GeneratedProject project) {
-        return project.server().stream()
-                .flatMap(className -> instantiate(project, className).timers().stream())
-                .map(ServerTrial::describe)
-                .toList();
+    public static List<String> describeTimers(HostCode code) {
+        return code.timers().stream().map(ServerTrial::describe).toList();
     }
 
     private static String describe(ActionTimer timer) {
@@ -42,13 +122,6 @@ public final class ServerTrial {
     }
 
     /// Returns a warning for each timer that only the name of its action selects.
-    public static List<String> timerWarnings(GeneratedProject project, Model model) {
-        return project.server()
-                .map(className -> timerWarnings(instantiate(project, className), model))
-                .orElse(List.of());
-    }
-
-    /// Like [#timerWarnings(GeneratedProject, Model)], for servers that are already compiled.
     public static List<String> timerWarnings(HostCode code, Model model) {
         return code.timers().stream()
                 .filter(timer ->
@@ -80,36 +153,5 @@ public final class ServerTrial {
                         timer.action(),
                         delay,
                         timer.isRandomized() ? Trigger.TIMEOUT : Trigger.PERIODIC);
-    }
-
-    /// Returns the warning of [BusyActions], if any. The project must compile.
-    public static Optional<String> warning(GeneratedProject project, Model model) {
-        return project.server()
-                .flatMap(className -> {
-                    var code = instantiate(project, className);
-                    var servers =
-                            model.within(Map.of(), Optional.empty()).hosts().stream()
-                                    .filter(host -> code.serverRoles().contains(host.role()))
-                                    .map(host -> new HostName(host.role(), host.index()))
-                                    .toList();
-                    return BusyActions.warning(
-                            code, servers, ServerParameters.startValuesOf(project));
-                });
-    }
-
-    private static HostCode instantiate(GeneratedProject project, String className) {
-        var loader =
-                new MemoryLoader(
-                        InMemory.compile(project.sources()).classes(),
-                        HostCode.class.getClassLoader());
-        try {
-            return loader.loadClass(className)
-                    .asSubclass(HostCode.class)
-                    .getConstructor()
-                    .newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(
-                    "cannot instantiate the generated server class " + className, e);
-        }
     }
 }

@@ -9,11 +9,15 @@ import java.util.regex.Pattern;
 /// @param sourceTexts the project's sources, which determine its dependencies
 /// @param serverMainClass the main class, if the project has a server
 record PomFile(
-        String artifactId, Collection<String> sourceTexts, Optional<String> serverMainClass) {
+        MavenCoordinates coordinates,
+        Collection<String> sourceTexts,
+        Optional<String> serverMainClass) {
 
     String pomXml() {
         return POM_TEMPLATE
-                .replace("@artifact@", artifactId)
+                .replace("@group@", coordinates.groupId())
+                .replace("@artifact@", coordinates.artifactId())
+                .replace("@version@", coordinates.version())
                 .replace("@guava@\n", usesLibrary("com.google.common") ? GUAVA_DEPENDENCY : "")
                 .replace(
                         "@pcollections@\n",
@@ -163,9 +167,9 @@ record PomFile(
                      xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
               <modelVersion>4.0.0</modelVersion>
 
-              <groupId>generated</groupId>
+              <groupId>@group@</groupId>
               <artifactId>@artifact@</artifactId>
-              <version>1.0-SNAPSHOT</version>
+              <version>@version@</version>
 
               <properties>
                 <maven.compiler.release>25</maven.compiler.release>

@@ -42,7 +42,9 @@ record ProjectLayout(
 
     private static String packageName(ModelSource modelSource) {
         var name = modelSource.protocol().name().toLowerCase(Locale.ROOT);
-        return SourceVersion.isKeyword(name) ? name + "protocol" : name;
+        return modelSource
+                .targetPackage()
+                .orElse(SourceVersion.isKeyword(name) ? name + "protocol" : name);
     }
 
     private static Optional<Declared> sealedParent(ModelSource modelSource, Declared type) {

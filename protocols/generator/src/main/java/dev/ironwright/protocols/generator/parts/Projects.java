@@ -28,6 +28,7 @@ public final class Projects {
     private final String modelTitle;
     private final String boundsExpression;
     private final Instance instance;
+    private final ExportNames names;
     private final Map<String, String> textsByPath = new LinkedHashMap<>();
 
     private Projects(
@@ -35,7 +36,8 @@ public final class Projects {
             ClassCollector classCollector,
             String modelTitle,
             String boundsExpression,
-            Instance instance) {
+            Instance instance,
+            ExportNames names) {
         this.modelSource = modelSource;
         this.classCollector = classCollector;
         this.layout = classCollector.layout();
@@ -43,6 +45,7 @@ public final class Projects {
         this.modelTitle = modelTitle;
         this.boundsExpression = boundsExpression;
         this.instance = instance;
+        this.names = names;
     }
 
     /// Assembles the project of a model.
@@ -56,12 +59,26 @@ public final class Projects {
             String modelTitle,
             Instance instance,
             Set<String> verbatimActions) {
+        return of(modelSource, roles, modelTitle, instance, verbatimActions, ExportNames.DEFAULT);
+    }
+
+    /// Assembles a project with the given package and coordinates.
+    /// For internal use; this member is not public API.
+    public static Project of(
+            ModelSource source,
+            List<Role> roles,
+            String modelTitle,
+            Instance instance,
+            Set<String> verbatimActions,
+            ExportNames names) {
+        var modelSource = source.withTargetPackage(names.packageName());
         var classCollector =
                 new ClassCollector(modelSource, roles, verbatimActions, instance, modelTitle);
         var boundsExpression =
                 BoundsText.constructorCall(
                         modelSource.bounds(), BoundsType.configured(instance.bounds()));
-        return new Projects(modelSource, classCollector, modelTitle, boundsExpression, instance)
+        return new Projects(
+                        modelSource, classCollector, modelTitle, boundsExpression, instance, names)
                 .assemble();
     }
 
@@ -94,6 +111,7 @@ public final class Projects {
                                 importResolver.fileWithImports(
                                         className, generatedByComment(), classCode))));
         textsByPath.putAll(requiredSupportFiles(codeByClass));
+        addClientExample();
         addTests();
         classCollector
                 .implementationsByService()
@@ -104,13 +122,7 @@ public final class Projects {
         serverClassName()
                 .ifPresent(_ ->
                         textsByPath.put("cluster.conf", ClusterConfigFile.configText(instance)));
-        textsByPath.put(
-                "pom.xml",
-                new PomFile(
-                                modelTitle.replace(':', '-'),
-                                List.copyOf(textsByPath.values()),
-                                serverClassName())
-                        .pomXml());
+        addBuildFiles();
         return new Project(
                 layout.basePackage(),
                 textsByPath,
@@ -118,6 +130,23 @@ public final class Projects {
                 hostClassesByStateType(),
                 generatedTypeNames(),
                 readme);
+    }
+
+    private void addBuildFiles() {
+        var pom =
+                new PomFile(
+                        MavenCoordinates.of(names, modelTitle),
+                        List.copyOf(textsByPath.values()),
+                        serverClassName());
+        textsByPath.put("pom.xml", pom.pomXml());
+        textsByPath.put(
+                RepositoryFiles.GITIGNORE,
+                RepositoryFiles.gitignoreText(serverClassName().isPresent()));
+        textsByPath.put(
+                RepositoryFiles.LICENCE, RepositoryFiles.licenceText(modelSource.model().type()));
+        if (!names.equals(ExportNames.DEFAULT)) {
+            textsByPath.put(ExportNames.FILE, names.fileText());
+        }
     }
 
     /// Returns the name of the server's main class, if the project has one.
@@ -186,6 +215,15 @@ public final class Projects {
         return requiredFiles;
     }
 
+    private void addClientExample() {
+        if (serverClassName().isPresent() && instance.setup().serves()) {
+            var example = new ClientExampleFile(layout, instance.setup());
+            textsByPath.put(
+                    layout.sourcePathOf(example.qualifiedName()),
+                    JavaLineWrapper.wrapLines(generatedByComment() + "\n" + example.text()));
+        }
+    }
+
     private void addTests() {
         if (classCollector.messages().isEmpty()) {
             return;
@@ -198,7 +236,11 @@ public final class Projects {
                         runtimeFiles.classNames(),
                         CodecTestFile.IMPORTS_BY_SIMPLE_NAME);
         var path =
-                "src/test/java/" + layout.basePackage() + "/" + codecTestFile.className() + ".java";
+                "src/test/java/"
+                        + layout.basePackage().replace('.', '/')
+                        + "/"
+                        + codecTestFile.className()
+                        + ".java";
         textsByPath.put(
                 path,
                 JavaLineWrapper.wrapLines(
@@ -299,6 +341,15 @@ public final class Projects {
     }
 
     private Readme createReadme(Network network) {
+        var jarPath = MavenCoordinates.of(names, modelTitle).jarPath();
+        var guide =
+                serverClassName()
+                        .map(_ ->
+                                new ServerGuide(
+                                        layout,
+                                        instance,
+                                        classCollector.adaptersIfServer(),
+                                        jarPath));
         return new Readme(
                 modelTitle,
                 modelSource.protocol().doc().prose(),
@@ -314,7 +365,9 @@ public final class Projects {
                         ? Optional.of(ClusterConfigFile.firstServerName(instance))
                         : Optional.empty(),
                 extensionInterfaces(),
-                classCollector.serverObstacle());
+                classCollector.serverObstacle(),
+                guide.map(ServerGuide::demonstrationNotice).orElse(""),
+                guide.map(ServerGuide::text).orElse(""));
     }
 
     private List<Readme.Open> extensionInterfaces() {

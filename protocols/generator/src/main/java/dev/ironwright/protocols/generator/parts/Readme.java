@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 /// @param server the name of one server, if the project has servers
 /// @param open the extension interfaces
 /// @param serverObstacle why the project has no servers, and the remedy
+/// @param notice a warning for the top of the page, or an empty string
+/// @param serverGuide the sections on running and using the servers, or an empty string
 public record Readme(
         String title,
         List<String> story,
@@ -36,7 +38,40 @@ public record Readme(
         String choice,
         Optional<String> server,
         List<Open> open,
-        Optional<String> serverObstacle) {
+        Optional<String> serverObstacle,
+        String notice,
+        String serverGuide) {
+
+    /// Creates a README without a notice or instructions for servers.
+    public Readme(
+            String title,
+            List<String> story,
+            String source,
+            Network network,
+            List<Host> hosts,
+            String bounds,
+            Optional<String> codec,
+            String step,
+            String choice,
+            Optional<String> server,
+            List<Open> open,
+            Optional<String> serverObstacle) {
+        this(
+                title,
+                story,
+                source,
+                network,
+                hosts,
+                bounds,
+                codec,
+                step,
+                choice,
+                server,
+                open,
+                serverObstacle,
+                "",
+                "");
+    }
 
     /// Creates a README that does not explain the absence of servers.
     public Readme(
@@ -94,6 +129,9 @@ public record Readme(
     /// Starts the line that explains why a project has no servers.
     public static final String NO_SERVER = "No server was generated: ";
 
+    /// Stands for a request in the README's commands, until a real one is known.
+    public static final String EXAMPLE_REQUEST = "YOUR_REQUEST";
+
     /// The heading of the section that reports the check.
     public static final String CHECKED = "## How it was checked\n\n";
 
@@ -117,6 +155,7 @@ public record Readme(
     public String text(String checkSummary) {
         var markdownBlocks = new ArrayList<String>();
         markdownBlocks.add("# " + title);
+        markdownBlocks.add(notice);
         markdownBlocks.add(String.join("\n", story));
         markdownBlocks.add(
                 """
@@ -127,7 +166,7 @@ public record Readme(
                         .formatted(source));
         markdownBlocks.add("## Contents");
         markdownBlocks.add(contentsSection());
-        server.ifPresent(name -> markdownBlocks.add(runningServersSection(name)));
+        markdownBlocks.add(serverGuide);
         serverObstacle.ifPresent(obstacle -> markdownBlocks.add(NO_SERVER + obstacle + "."));
         open.forEach(
                 extensionInterface -> markdownBlocks.add(extensionSection(extensionInterface)));
@@ -154,43 +193,13 @@ public record Readme(
         lines.add("");
         lines.add("The `runtime` package contains their support classes.");
         lines.add(
+                "[`%1$s`](%1$s) has the licence of the code that Ironwright copied."
+                        .formatted(RepositoryFiles.LICENCE));
+        lines.add(
                 codec.isPresent()
-                        ? "The project requires JDK 25 or later. `mvn test` tests the codec."
+                        ? "The project requires JDK 25 or later. `mvn test` runs its tests."
                         : "The project requires JDK 25 or later.");
         return String.join("\n", lines);
-    }
-
-    private String runningServersSection(String serverName) {
-        return """
-        ## Running the servers
-
-        ```
-        mvn package
-        java -jar target/%s-1.0-SNAPSHOT.jar --host %s --config cluster.conf
-        ```
-
-        This starts one server. Start one for each `host` entry in `cluster.conf`, which also accepts:
-
-        | setting | effect |
-        |---|---|
-        | `set.NAME = VALUE` | sets a protocol parameter |
-        | `timer.ACTION = 300ms` | changes the timer of a timeout or periodic action |
-        | `status = 7500` | serves a status page, `/health` and `/metrics` on loopback, on one port per server from 7500 |
-        | `redis = 7600` | for a key-value service, accepts Redis clients on one port per server from 7600: `redis-cli -p 7600 set k v` |
-
-        The same jar operates the cluster: replace `--host NAME` with a command, or with `--help`.
-
-        | command | effect |
-        |---|---|
-        | `status` | shows each server's role and problems |
-        | `request TEXT`, `bench TEXT` | sends one request or many, if the protocol serves clients |
-        | `backup FILE`, `restore FILE` | saves the running cluster, or recreates its data directories |
-        | `replace SERVER`, `add SERVER`, `remove SERVER` | changes a member, if the protocol supports that |
-
-        `src/main/runtime` holds a copy of Ironwright's runtime, which provides networking, durable
-        storage and the `Client` class for applications. `src/test/runtime` holds its fault simulator.\
-        """
-                .formatted(title.replace(':', '-'), serverName);
     }
 
     private static String extensionSection(Open extensionInterface) {

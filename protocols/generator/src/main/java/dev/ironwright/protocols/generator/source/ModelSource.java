@@ -35,8 +35,27 @@ import java.util.stream.Stream;
 /// @param homes the protocol class, its supertypes in the model, and the classes that enclose it
 /// @param types the types nested directly in `homes`, the other top-level types, and roles
 /// @param imports the imports of all files
+/// @param targetPackage the package of the generated code, unless it is the default
 public record ModelSource(
-        Model model, List<Declared> homes, List<Declared> types, List<ImportDeclaration> imports) {
+        Model model,
+        List<Declared> homes,
+        List<Declared> types,
+        List<ImportDeclaration> imports,
+        Optional<String> targetPackage) {
+
+    /// Creates a source whose code is generated in the default package for its protocol.
+    public ModelSource(
+            Model model,
+            List<Declared> homes,
+            List<Declared> types,
+            List<ImportDeclaration> imports) {
+        this(model, homes, types, imports, Optional.empty());
+    }
+
+    /// Returns a copy with the given [#targetPackage].
+    public ModelSource withTargetPackage(Optional<String> packageName) {
+        return new ModelSource(model, homes, types, imports, packageName);
+    }
 
     /// Parses and resolves the files of a model.
     ///
