@@ -197,9 +197,7 @@ class ExportedClaimsTest {
                     users        | users                     | --set users=2                | any number of clients
                     users        | users                     | --keep-maximum users         | any number of clients
                     users) {}    | users) { Bounds { if (users > 9) throw new IllegalArgumentException(); } } | --prove | any number of clients
-                    at.index()   | at.hosts(User.class).size() | --prove                    | list or count the clients
-                    at.index()   | at.hosts().size()         | --prove                      | list or count the clients
-                    at.index()   | bounds.users              | --prove                      | list or count the clients
+                    send(at.self(), | broadcast(at.hosts(),  | --prove                      | list or count the clients
                     mayStop()    | mayStop().over(Network.UNORDERED).handlingRetries() | --prove | repeated requests
                     mayStop()    | mayStop().over(Network.ORDERED).handlingRetries().faults(new Faults().duplicates(1)) | --prove | drop any number
                     """)

@@ -146,6 +146,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
     }
 
     /// A server crashes, and its neighbours are joined.
+    @Fault
     public record Crash(@In("serverIndexes") int place, Bounds bounds)
             implements SharedAction<Chain> {
         @Override

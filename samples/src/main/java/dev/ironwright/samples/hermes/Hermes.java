@@ -171,6 +171,7 @@ public final class Hermes implements Protocol<Hermes.Bounds> {
     }
 
     /// A node fails, and the membership service removes it.
+    @Fault
     public record Fail(Bounds bounds) implements HostSharedAction<Node, Membership> {
         @Override
         public Outcome<Node> step(Node self, Membership view, Local at) {

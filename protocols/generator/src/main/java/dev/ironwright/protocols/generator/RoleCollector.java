@@ -35,9 +35,12 @@ final class RoleCollector {
     }
 
     static List<Role> collectRoles(ModelSource modelSource, Instance instance) {
-        return instance.setup().roles().stream()
-                .map(role -> roleFor(modelSource, role.state()))
-                .toList();
+        var roles =
+                instance.setup().roles().stream()
+                        .map(role -> roleFor(modelSource, role.state()))
+                        .toList();
+        ClientEnumeration.reject(modelSource, instance, roles);
+        return roles;
     }
 
     private static Role roleFor(ModelSource modelSource, Class<?> stateType) {
