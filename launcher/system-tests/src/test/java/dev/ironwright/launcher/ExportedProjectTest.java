@@ -159,12 +159,36 @@ class ExportedProjectTest {
         assertFalse(Files.exists(project()));
     }
 
+    @Test
+    void violatedModelIsStillExportedIfItsSimulationFails() throws IOException {
+        var claim =
+                "record Zero(At<Node> node) implements Invariant {"
+                        + " public boolean holds() { return node.state().value() == 0; } }";
+        var run = generate(MODEL.replace("@Running(\"1\")", "@Running(\"0\")").replace("// More actions", claim));
+        assertEquals(0, run.exit(), run::toString);
+        assertContains(run.out(), "the simulation failed", "Violated: ");
+        assertContains(read("README.md"), "Then a server stopped or an action threw");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"self.log + self.log", "self.log.equals(\"x\") ? \"y\" : \"x\""})
     void growingOrBusyServerEndsTheSimulationWithAWarning(String nextLog) throws IOException {
         var json = generateJson(withAction(nextLog), 0);
         assertTrue(json.getAsJsonObject("simulation").get("reachedLimit").getAsBoolean());
         assertContains(json.get("warnings").toString(), "without pause: Grow");
+    }
+
+    @Test
+    void likelyFaultActionIsAWarningUntilItIsMarked() throws IOException {
+        var source = withAction("\"x\"").replace("record Grow", "record Crash");
+        var warning = "Crash seems to model a fault";
+        assertContains(generate(source).out(), warning);
+        var model = folder.resolve("Store.java").toString();
+        assertContains(
+                Run.of("run", model, "--in-memory", "--for", "1s", "--request", "Get").err(), warning);
+
+        assertFalse(generate(source.replace("record Crash", "@Fault record Crash")).out().contains(warning));
+        assertContains(read("README.md"), "fault actions: `Crash`");
     }
 
     @Test

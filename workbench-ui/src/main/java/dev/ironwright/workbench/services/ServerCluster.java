@@ -49,7 +49,8 @@ public interface ServerCluster extends AutoCloseable {
     /// Throughput and latency as measured by the clients.
     record TrafficStatistics(long requestsPerSecond, double p50Millis, double p99Millis) {}
 
-    /// Returns a warning about actions that would run without pause, or whose name selects a timer.
+    /// Returns a warning about actions that would run without pause, or whose name suggests a timer
+    /// or a fault.
     default Optional<String> warning() {
         return Optional.empty();
     }

@@ -179,14 +179,14 @@ public record CodeGeneration(
                 refutation, new ProofAttempt(loadedModel, refutation).run(control, _ -> {}));
     }
 
-    private Optional<TrialReport> tryServers(GeneratedProject project, Report report) {
+    private Optional<TrialReport> tryServers(GeneratedProject project, Report report, boolean isViolated) {
         if (project.server().isEmpty()) {
             return Optional.empty();
         }
         var instance = report.instance();
         var requests = TrialRequests.of(instance, report.cells());
         var trial = ServerTrial.of(project, instance, requests, outputOptions.simulatesServers);
-        return Optional.of(new TrialReport(trial, instance.setup()));
+        return Optional.of(new TrialReport(trial, instance.setup(), isViolated));
     }
 
     /// Adds the runtime, the model and the simulation test.
@@ -232,9 +232,9 @@ public record CodeGeneration(
         stepCollector.samplingNotes().forEach(document::addNote);
         return switch (conformanceResult) {
             case Conformance.Same(var comparisonCounts) -> {
-                var trial = tryServers(projectWithEdits, report);
+                var trial = tryServers(projectWithEdits, report, document.isViolated());
                 trial.ifPresent(document::addTrial);
-                var failure = trial.flatMap(TrialReport::failure);
+                var failure = trial.flatMap(TrialReport::blockingFailure);
                 if (failure.isPresent() || control.stopped()) {
                     yield failure.map(document::failedServersResult)
                             .orElseGet(document::cancelledResult);

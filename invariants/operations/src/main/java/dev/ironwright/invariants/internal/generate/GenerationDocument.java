@@ -88,6 +88,10 @@ final class GenerationDocument {
         return isQualified ? "search complete" : report.verdict().label();
     }
 
+    boolean isViolated() {
+        return verdictSentence().severity() == Severity.BAD;
+    }
+
     private Sentence verdictSentence() {
         var verdict =
                 evidence.qualify(new VerdictSentence(report).fullSentence(), report.instance());
@@ -191,7 +195,7 @@ final class GenerationDocument {
                             "Warning: ",
                             "README.md was edited, so the status of its claims was not updated."));
         }
-        boolean isViolated = verdictSentence.severity() == Severity.BAD;
+        boolean isViolated = isViolated();
         var text =
                 "all %s, %s and %s agree with the model."
                         .formatted(

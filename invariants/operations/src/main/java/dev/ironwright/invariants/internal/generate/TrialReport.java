@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /// Presents the trial of the servers in the report and in the exported project.
-record TrialReport(ServerTrial trial, Setup setup) {
+///
+/// @param isViolated whether the model fails its check. Its export already warns against
+///   deployment, so a failure in the trial is only a further warning.
+record TrialReport(ServerTrial trial, Setup setup, boolean isViolated) {
 
     List<Sentence> notes() {
         var notes = new ArrayList<Sentence>();
@@ -24,6 +27,9 @@ record TrialReport(ServerTrial trial, Setup setup) {
         notes.add(new Sentence(Severity.NEUTRAL, "simulation: ", summary()));
         trial.warnings().forEach(it -> notes.add(Sentence.caution("Warning: ", it)));
         requestWarning().ifPresent(it -> notes.add(Sentence.caution("Warning: ", it)));
+        failure()
+                .filter(_ -> isViolated)
+                .ifPresent(it -> notes.add(Sentence.caution("Warning: ", "the simulation failed: " + it)));
         return notes;
     }
 
@@ -45,8 +51,8 @@ record TrialReport(ServerTrial trial, Setup setup) {
                                 project.server().orElseThrow(),
                                 trial.unansweredRequest().isEmpty());
         var paragraph =
-                "\n\nIn a simulation without faults, %s.\nNo server stopped and no action threw. [A test](%s) repeats it."
-                        .formatted(summary(), test.path());
+                "\n\nIn a simulation without faults, %s.\n%s [A test](%s) repeats it."
+                        .formatted(summary(), trial.failure().isPresent() ? "**Then a server stopped or an action threw.**" : "No server stopped and no action threw.", test.path());
         return replaceInReadme(withRequest, Readme.AFTER_CHECKED, paragraph + Readme.AFTER_CHECKED)
                 .withFile(test);
     }
@@ -96,8 +102,13 @@ record TrialReport(ServerTrial trial, Setup setup) {
                                 .formatted(printable(request)));
     }
 
+    /// Returns the failure that prevents the export, if any.
+    Optional<String> blockingFailure() {
+        return failure().filter(_ -> !isViolated);
+    }
+
     /// Returns the failure, with the request that was pending.
-    Optional<String> failure() {
+    private Optional<String> failure() {
         var pending =
                 trial.unansweredRequest()
                         .map(it -> " (pending request: '%s')".formatted(printable(it)))

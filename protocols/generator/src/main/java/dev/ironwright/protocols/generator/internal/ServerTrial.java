@@ -99,9 +99,11 @@ public record ServerTrial(
         return result.flatMap(it -> plan.requests().stream().skip(it.answered()).findFirst());
     }
 
-    /// Returns the warnings about actions that servers may take at other times than intended.
+    /// Returns the warnings about actions that servers may take wrongly: implied timers, and faults.
     public static List<String> modelWarnings(HostCode code, Instance instance) {
-        return timerWarnings(code, instance.model());
+        var warnings = new ArrayList<>(timerWarnings(code, instance.model()));
+        warnings.addAll(FaultActions.warnings(instance));
+        return warnings;
     }
 
     /// Describes each timer, including those that only the name of an action implies.

@@ -1,7 +1,9 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.Fault;
 import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.Replicated;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
 
 import java.lang.reflect.Method;
@@ -37,7 +39,7 @@ record ServerGuide(
             ```
             tls.certificate = %2$s.pem
             tls.key = %2$s.key
-            tls.authorities = ca.pem
+            tls.authorities = authority.pem
             ```
 
             Both ends of a connection need a certificate from one of the authorities. A server's certificate
@@ -48,6 +50,15 @@ record ServerGuide(
     String text() {
         var blocks = new ArrayList<String>();
         blocks.add(runningSection());
+        var faults =
+                instance.model().actions().stream()
+                        .filter(it -> it.record().isAnnotationPresent(Fault.class))
+                        .filter(instance.model()::isOfSearch)
+                        .map(ActionType::name)
+                        .toList();
+        if (!faults.isEmpty()) {
+            blocks.add("Servers never take the model's fault actions: " + codeList(faults) + ".");
+        }
         if (servesClients()) {
             blocks.add(clientSection());
         }
