@@ -164,7 +164,10 @@ class ExportedProjectTest {
         var claim =
                 "record Zero(At<Node> node) implements Invariant {"
                         + " public boolean holds() { return node.state().value() == 0; } }";
-        var run = generate(MODEL.replace("@Running(\"1\")", "@Running(\"0\")").replace("// More actions", claim));
+        var run =
+                generate(
+                        MODEL.replace("@Running(\"1\")", "@Running(\"0\")")
+                                .replace("// More actions", claim));
         assertEquals(0, run.exit(), run::toString);
         assertContains(run.out(), "the simulation failed", "Violated: ");
         assertContains(read("README.md"), "Then a server stopped or an action threw");
@@ -185,9 +188,13 @@ class ExportedProjectTest {
         assertContains(generate(source).out(), warning);
         var model = folder.resolve("Store.java").toString();
         assertContains(
-                Run.of("run", model, "--in-memory", "--for", "1s", "--request", "Get").err(), warning);
+                Run.of("run", model, "--in-memory", "--for", "1s", "--request", "Get").err(),
+                warning);
 
-        assertFalse(generate(source.replace("record Crash", "@Fault record Crash")).out().contains(warning));
+        assertFalse(
+                generate(source.replace("record Crash", "@Fault record Crash"))
+                        .out()
+                        .contains(warning));
         assertContains(read("README.md"), "fault actions: `Crash`");
     }
 

@@ -179,7 +179,8 @@ public record CodeGeneration(
                 refutation, new ProofAttempt(loadedModel, refutation).run(control, _ -> {}));
     }
 
-    private Optional<TrialReport> tryServers(GeneratedProject project, Report report, boolean isViolated) {
+    private Optional<TrialReport> tryServers(
+            GeneratedProject project, Report report, boolean isViolated) {
         if (project.server().isEmpty()) {
             return Optional.empty();
         }

@@ -29,7 +29,8 @@ record TrialReport(ServerTrial trial, Setup setup, boolean isViolated) {
         requestWarning().ifPresent(it -> notes.add(Sentence.caution("Warning: ", it)));
         failure()
                 .filter(_ -> isViolated)
-                .ifPresent(it -> notes.add(Sentence.caution("Warning: ", "the simulation failed: " + it)));
+                .ifPresent(it ->
+                        notes.add(Sentence.caution("Warning: ", "the simulation failed: " + it)));
         return notes;
     }
 
@@ -52,7 +53,12 @@ record TrialReport(ServerTrial trial, Setup setup, boolean isViolated) {
                                 trial.unansweredRequest().isEmpty());
         var paragraph =
                 "\n\nIn a simulation without faults, %s.\n%s [A test](%s) repeats it."
-                        .formatted(summary(), trial.failure().isPresent() ? "**Then a server stopped or an action threw.**" : "No server stopped and no action threw.", test.path());
+                        .formatted(
+                                summary(),
+                                trial.failure().isPresent()
+                                        ? "**Then a server stopped or an action threw.**"
+                                        : "No server stopped and no action threw.",
+                                test.path());
         return replaceInReadme(withRequest, Readme.AFTER_CHECKED, paragraph + Readme.AFTER_CHECKED)
                 .withFile(test);
     }

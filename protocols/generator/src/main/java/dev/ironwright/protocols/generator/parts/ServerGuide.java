@@ -23,9 +23,9 @@ record ServerGuide(
 
     private static final String DEMONSTRATION =
             """
-            **This export is only a demonstration.** The model declares no clients, no action with
-            `@Triggered(Trigger.APPLICATION)` and no leader, so nothing outside can give the servers work.
-            They run the model's own scenario, which you can observe. Do not deploy them as a service.\
+            **This export is only a demonstration.** The model has no external clients, no action with
+            `@Triggered(Trigger.APPLICATION)` and no `@Replicated` leadership for an application to follow.
+            Its servers only run the model's own scenario. Do not deploy them as a service.\
             """;
 
     private static final String SECURITY =
@@ -262,8 +262,7 @@ record ServerGuide(
                         classNames.getFirst(),
                         firstServer(),
                         hasLeader
-                                ? "    node.onLeadership(it ->"
-                                        + " IO.println(it.isLeader()));\n"
+                                ? "    node.onLeadership(it ->" + " IO.println(it.isLeader()));\n"
                                 : "",
                         String.join("\n", notes));
     }
