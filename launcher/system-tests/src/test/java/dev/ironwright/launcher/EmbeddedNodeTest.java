@@ -181,8 +181,11 @@ class EmbeddedNodeTest {
 
     @Test
     void applicationCannotChangeTheHostsState() throws Exception {
-        var node = startAlone();
-        deposit(node, 1, "note").get();
+        try (var node = startAlone()) {
+            deposit(node, 1, "note").get();
+        }
+        // A sorted set is mutable once it has been decoded from a snapshot.
+        var node = start(folder.resolve("cluster.conf"), "node0");
         ((Set<?>) invoke(invoke(node, "state"), "notes")).clear();
         assertEquals("Skipped[reason=is a duplicate]", deposit(node, 1, "note").get().toString());
     }

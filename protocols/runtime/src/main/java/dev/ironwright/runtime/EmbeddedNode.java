@@ -234,8 +234,8 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         COMPLETER.execute(() -> result.completeExceptionally(cause));
     }
 
-    /// A state for the application. It is decoded again, because a model's collections may be
-    /// mutable, and the application must not be able to change the host's.
+    /// A state for the application. It is decoded again, because some of a host's collections
+    /// are mutable, such as the sorted ones of a snapshot.
     private final class Copy {
         private final Supplier<byte[]> encoded;
         private final HostSetup setup;

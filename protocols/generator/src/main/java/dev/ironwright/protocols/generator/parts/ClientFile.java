@@ -53,7 +53,7 @@ record ClientFile(
                     return @Parameters@.text(client.ask(@Parameters@.utf8(request), timeout));
                 }
 
-                /// Like [#ask], without waiting. Callbacks run on the client's thread, and must not block.
+                /// Like [#ask], without waiting. Callbacks must not block.
                 public @CompletableFuture@<String> askAsync(String request) {
                     return sendAsync(@Parameters@.utf8(request)).thenApply(@Parameters@::text);
                 }
@@ -77,7 +77,7 @@ record ClientFile(
                 return send(new {Request}({arguments}));
             }
 
-            /// Like [#{method}], without waiting. Callbacks run on the client's thread, and must not block.
+            /// Like [#{method}], without waiting. Callbacks must not block.
             public @CompletableFuture@<{Reply}> {method}Async({parameters}) {
                 return sendAsync(payload(new {Request}({arguments}))).thenApply({Class}::reply);
             }

@@ -54,7 +54,7 @@ record NodeFile(HostAdapterFile adapter) {
                     return start(configFile, host, System.err::println);
                 }
 
-                /// Recovers and starts a server. The log receives lines on the node's thread, and must not block.
+                /// Recovers and starts a server. The log runs on the node's thread, and must not block.
                 public static {Class} start(@Path@ configFile, String host, @Consumer@<String> log) throws @BadConfigurationException@, @IOException@ {
                     var view = new @EmbeddedNode@.View<>(new {Server}(), "{role}", {Class}::stateOf, {termOf});
                     return new {Class}(@EmbeddedNode@.start(view, configFile, host, log));
@@ -91,7 +91,8 @@ record NodeFile(HostAdapterFile adapter) {
     private static final String LEADERSHIP_TEMPLATE =
             """
             /// Whether the node leads a responsive majority. This can be stale: another node may
-            /// already lead. {fencing}
+            /// already lead.
+            /// {fencing}
             public record {Leadership}(boolean isLeader{termComponent}) {}
 
             /// Returns the latest leadership, which can be stale.
@@ -119,8 +120,10 @@ record NodeFile(HostAdapterFile adapter) {
 
     private static final String ACTION_TEMPLATE =
             """
-            /// Tries the action `%s`. The result completes once the step is durable, or gives the
-            /// reason why the action is disabled. It fails if the action throws or the node stops.
+            /// Tries the action `%s`.
+            ///
+            /// The result completes once the step is durable, or gives the reason why the action is
+            /// disabled. It fails if the action throws or the node stops.
             public @CompletableFuture@<@Step@> %s(%s) {
                 return call(%s.%s(%s));
             }
