@@ -84,6 +84,14 @@ class ClientBoundaryTest {
     }
 
     @Test
+    void repliesToClientsCountAsReceived() throws IOException {
+        var file = Files.writeString(folder.resolve("Bank.java"), BankCluster.source());
+        var check = Run.of("check", file.toString());
+        assertEquals(0, check.exit(), check::toString);
+        assertFalse(check.toString().contains("never received"), check::toString);
+    }
+
+    @Test
     void overflowFailsOnlyItsRequest() throws Exception {
         try (var cluster = new BankCluster(code, folder, 1)) {
             cluster.ask("Enqueue 1");

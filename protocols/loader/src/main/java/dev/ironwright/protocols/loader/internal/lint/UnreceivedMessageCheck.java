@@ -1,7 +1,12 @@
 package dev.ironwright.protocols.loader.internal.lint;
 
+import com.google.common.reflect.TypeToken;
+
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.internal.bytecode.OperandStack;
 import dev.ironwright.protocols.loader.Diagnostic;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.ActionType;
@@ -9,6 +14,10 @@ import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
 import dev.ironwright.protocols.model.Model;
 
+import java.lang.classfile.Instruction;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +49,7 @@ final class UnreceivedMessageCheck {
         var checker = new UnreceivedMessageCheck(classes);
         return messageTypes.stream()
                 .filter(type -> !checker.isRead(type) && checker.isSent(type))
+                .filter(type -> !checker.isReplyToClients(type))
                 .map(type -> sources.about(type, warningText(type)))
                 .toList();
     }
@@ -96,6 +106,30 @@ final class UnreceivedMessageCheck {
     private static boolean isSupertypeOrEnclosing(Class<?> type, Class<?> messageType) {
         return type.isAssignableFrom(messageType)
                 || (messageType.getName() + "$").startsWith(type.getName() + "$");
+    }
+
+    /// Returns true if the class literal of the type, or of a supertype, is the last argument of a
+    /// call of `Setup.clients`. External clients receive such a message.
+    private boolean isReplyToClients(Class<?> messageType) {
+        var supertypes = TypeToken.of(messageType).getTypes().rawTypes();
+        var names = supertypes.stream().map(it -> ClassDesc.of(it.getName())).toList();
+        return referencesByClass.keySet().stream()
+                .flatMap(type -> ClassFiles.parse(type).stream())
+                .flatMap(type -> type.methods().stream())
+                .flatMap(method -> method.code().stream())
+                .flatMap(code ->
+                        OperandStack.uses(code, UnreceivedMessageCheck::isClientsCall).stream())
+                .flatMap(use -> use.operands().getLast().source().stream())
+                .anyMatch(source ->
+                        source instanceof ConstantInstruction constant
+                                && constant.constantValue() instanceof ClassDesc type
+                                && names.contains(type));
+    }
+
+    private static boolean isClientsCall(Instruction instruction) {
+        return instruction instanceof InvokeInstruction call
+                && call.owner().asInternalName().equals(ClassFiles.internalName(Setup.class))
+                && call.name().equalsString("clients");
     }
 
     private boolean isSent(Class<?> messageType) {
