@@ -95,6 +95,7 @@ abstract class SeededBugsTest {
             raft:truncates-always
             viewstamped-replication:answers-too-early
             viewstamped-replication:longest-log
+            viewstamped-replication:service
             viewstamped-replication:state-transfer
             viewstamped-replication:two-crashes
             """
