@@ -18,4 +18,8 @@ public @interface Fault {
 
     /// False declares that an action belongs to the protocol, although its name suggests a fault.
     boolean value() default true;
+
+    /// Keeps the action in the generated code, only to replay journals that servers wrote before
+    /// it was marked. The code digest then stays the same. Not for a [Receive] action.
+    boolean replayable() default false;
 }

@@ -9,6 +9,7 @@ import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.generator.GenerationException;
 import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.internal.FaultActions;
+import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -94,7 +95,7 @@ class ExportedProtocolTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"@Fault, 2", "@Fault(false), 1"})
+    @CsvSource({"@Fault, 2", "@Fault(replayable = true), 2", "@Fault(false), 1"})
     void serversNeverTakeAFault(String annotation, String secondResponse) throws IOException {
         var model = model("member", annotation + " " + CRASH);
         assertTrue(model.model().action("Crash").isPresent());
@@ -105,6 +106,30 @@ class ExportedProtocolTest {
             assertEquals("1", cluster.ask(""));
             cluster.run(1000);
             assertEquals(secondResponse, cluster.ask(""));
+        }
+    }
+
+    @Test
+    void replayableFaultIsTakenOnlyInEarlierJournals() throws IOException {
+        var earlier = compile(model("member", CRASH));
+        var marked = compile(model("member", "@Fault(replayable = true) " + CRASH));
+        assertEquals(earlier.codeDigest(), marked.codeDigest());
+        try (var cluster = new SteppedCluster(folder, earlier, 2)) {
+            cluster.start(earlier, Map.of());
+            assertEquals("1", cluster.ask(""));
+            assertEquals("1", cluster.ask(""));
+            for (var response : List.of("1", "2", "3")) {
+                cluster.kill();
+                cluster.start(marked, Map.of());
+                assertEquals(response, cluster.ask(""));
+            }
+        }
+    }
+
+    @Test
+    void samplesMarkTheirFaults() {
+        for (var sample : Library.builtIn().entries()) {
+            assertEquals(List.of(), faultWarnings(Loader.load(sample.name())), sample.name());
         }
     }
 

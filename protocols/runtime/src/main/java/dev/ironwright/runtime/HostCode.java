@@ -53,6 +53,11 @@ public interface HostCode {
         return List.of();
     }
 
+    /// Returns the actions that model faults. Servers take them only in earlier journals.
+    default List<String> faultActions() {
+        return List.of();
+    }
+
     /// Returns whether the protocol remains correct when packets are lost.
     boolean toleratesLoss();
 

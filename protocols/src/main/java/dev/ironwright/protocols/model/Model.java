@@ -290,11 +290,11 @@ public record Model(
                 Optional.of(type.cast(protocolInstance)));
     }
 
-    /// Returns true for an action that is omitted from generated code because it is a [Fault], or
-    /// reads the search bounds in a protocol that declares a separate parameters record.
+    /// Returns true for an action that is omitted from generated code because it is a [Fault] that
+    /// is not replayable, or reads the search bounds in a protocol with a separate parameters record.
     public boolean isOfSearch(ActionType action) {
         var fault = action.record().getAnnotation(Fault.class);
-        if (fault != null && fault.value()) {
+        if (fault != null && fault.value() && !fault.replayable()) {
             return true;
         }
         return bounds.parameters().isPresent()

@@ -19,6 +19,7 @@ import java.util.Optional;
 interface Byzantine {
 
     /// A faulty primary proposes GREEN to one replica, and RED to the others.
+    @Fault(replayable = true)
     record Equivocate(int view, HostId replica, Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
@@ -32,6 +33,7 @@ interface Byzantine {
     }
 
     /// A faulty replica sends Prepare and Commit for both values.
+    @Fault(replayable = true)
     record VoteForBoth(int view, Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
@@ -46,6 +48,7 @@ interface Byzantine {
     }
 
     /// A faulty replica reports that it has no prepared certificate.
+    @Fault(replayable = true)
     record HideCertificate(int view, Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
@@ -58,6 +61,7 @@ interface Byzantine {
     /// A faulty replica reports any certificate that it can assemble. It can sign for all faulty
     /// replicas, but needs the messages of the correct ones.
     @Triggered(Trigger.MANUAL)
+    @Fault(replayable = true)
     record ShowCertificate(int view, @In("views") int earlier, Value value, Bounds bounds)
             implements ReadInbox<Replica, Endorsement> {
         @Override

@@ -117,6 +117,7 @@ public final class Raft
     }
 
     /// A server crashes and comes back with its term, its vote and its log.
+    @Fault(replayable = true)
     public record Restart() implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 interface CrashRecovery {
 
     /// A replica loses its state and restarts. Undelivered packets model a permanent crash.
+    @Fault(replayable = true)
     record Crash(Bounds bounds) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {

@@ -18,7 +18,7 @@ enum ServerDifference {
     /// omits executions.
     SCHEDULING(
             """
-            Triggered Reachable LeadsTo Eventually AlwaysEventually EventuallyAlways Chain
+            Fault Triggered Reachable LeadsTo Eventually AlwaysEventually EventuallyAlways Chain
             Fairness.Weak Fairness.Strong Fairness.OneOf Fairness.Delivery Fairness.Clocks
             Fairness.Restart Fairness.Healing Fairness.RoundRobin
             """),

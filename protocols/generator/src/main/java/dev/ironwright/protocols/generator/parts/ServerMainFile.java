@@ -56,6 +56,7 @@ record ServerMainFile(
         memberTexts.add(metadataMethods());
         TimersText.methodCode(instance, runtimeClassName("ActionTimer"))
                 .ifPresent(memberTexts::add);
+        TimersText.faultsMethodCode(instance).ifPresent(memberTexts::add);
         memberTexts.add(ParameterMethodsText.methodsCode(layout.modelSource().model().bounds()));
         Optional.ofNullable(
                         layout.modelSource().model().type().getAnnotation(KeyValueService.class))

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.Fault;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.Triggered;
@@ -10,8 +11,10 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.runtime.ActionTimer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Writes the server method that reports the timers of [Triggered] actions to the runtime.
 final class TimersText {
@@ -23,12 +26,45 @@ final class TimersText {
 
     /// Returns the timers of the actions that servers take.
     static List<ActionTimer> timersOf(Instance instance) {
+        return serverActions(instance)
+                .filter(action -> !isFault(action))
+                .flatMap(action -> timerOf(action, instance.model()).stream())
+                .toList();
+    }
+
+    private static Stream<ActionType> serverActions(Instance instance) {
         var model = instance.model();
         return model.actions().stream()
                 .filter(action ->
-                        !model.isOfSearch(action) && !instance.setup().isOutside(action.state()))
-                .flatMap(action -> timerOf(action, model).stream())
-                .toList();
+                        !model.isOfSearch(action) && !instance.setup().isOutside(action.state()));
+    }
+
+    private static boolean isFault(ActionType action) {
+        var fault = action.record().getAnnotation(Fault.class);
+        return fault != null && fault.value();
+    }
+
+    /// Writes the method that lists the replayable faults, which are never due.
+    static Optional<String> faultsMethodCode(Instance instance) {
+        var names = new ArrayList<String>();
+        for (var action : serverActions(instance).filter(TimersText::isFault).toList()) {
+            if (Receive.class.isAssignableFrom(action.record()) || ApplicationAction.is(action)) {
+                throw new Ungeneratable(
+                        action.name()
+                                + " cannot be a replayable fault, because a packet or the"
+                                + " application triggers it; remove `replayable`");
+            }
+            names.add(Escapes.literal(action.name()));
+        }
+        return Optional.of(
+                        """
+                        @Override
+                        public List<String> faultActions() {
+                            return List.of(%s);
+                        }\
+                        """
+                                .formatted(String.join(", ", names)))
+                .filter(_ -> !names.isEmpty());
     }
 
     private static Optional<ActionTimer> timerOf(ActionType action, Model model) {

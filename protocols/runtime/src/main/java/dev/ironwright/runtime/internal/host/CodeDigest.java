@@ -73,6 +73,7 @@ public final class CodeDigest {
                     "<clinit>",
                     "tuningParameters",
                     "timers",
+                    "faultActions",
                     "canonicalParameter",
                     "compatibleCodeDigests",
                     "supportsKeyValueTransactions");

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,7 +140,7 @@ public final class DurableHost {
         var reception = offer(source, message);
         if (reception == Reception.SKIPPED
                 && mayHaveEnabledActions
-                && runActionRound(timers.noneExpired())) {
+                && runActionRound(withoutFaults(timers.noneExpired()))) {
             // A host that handles one request at a time may now be ready for the next.
             reception = offer(source, message);
         }
@@ -229,7 +230,18 @@ public final class DurableHost {
     /// true if another round may take a step.
     boolean runActionRound() {
         var isExpired = timers.poll(timeMillis);
-        return runActionRound(isExpired) || isExpired.containsValue(true);
+        return runActionRound(withoutFaults(isExpired)) || isExpired.containsValue(true);
+    }
+
+    /// Adds a timer that never expires for each fault action. The journal records the result.
+    private Map<String, Boolean> withoutFaults(Map<String, Boolean> isExpired) {
+        var faultActions = setup.code().faultActions();
+        if (faultActions.isEmpty()) {
+            return isExpired;
+        }
+        var allTimers = new LinkedHashMap<>(isExpired);
+        faultActions.forEach(action -> allTimers.put(action, false));
+        return allTimers;
     }
 
     boolean runActionRound(Map<String, Boolean> isExpired) {
