@@ -223,6 +223,14 @@ class ExportedProtocolTest {
     }
 
     @Test
+    void exportedConfigurationListsNoClientProgram() {
+        var project = Generator.generate(Loader.load("viewstamped-replication:service"));
+        var configuration = project.file("cluster.conf").orElseThrow().text();
+        assertTrue(configuration.contains("host.replica2"), configuration);
+        assertFalse(configuration.contains("host.client"), configuration);
+    }
+
+    @Test
     void viewstampedReplicationKeepsAcknowledgedRequestsThroughViewChanges() throws IOException {
         var code = compile(Loader.load("viewstamped-replication:service"));
         try (var cluster = new SteppedCluster(folder, code, 3)) {

@@ -47,10 +47,8 @@ final class ClusterConfigFile {
     }
 
     private static boolean isServerRole(Instance instance, String roleName) {
-        var clientSpec = instance.setup().clients();
         return instance.setup().roles().stream()
                 .filter(candidateRole -> candidateRole.name().equals(roleName))
-                .noneMatch(candidateRole ->
-                        clientSpec.filter(it -> it.role() == candidateRole.state()).isPresent());
+                .noneMatch(candidateRole -> instance.setup().isOutside(candidateRole.state()));
     }
 }
