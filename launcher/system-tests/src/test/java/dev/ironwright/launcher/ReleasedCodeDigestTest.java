@@ -67,7 +67,10 @@ class ReleasedCodeDigestTest {
         "iron-rsl, d0a7c612e958c472",
         "iron-kv, 8522bdc9b2fdfe47",
         "raft-service, 12231cebd0ee7d5e",
-        "iron-rsl, e4b07c3f4a4b7b6c"
+        "iron-rsl, e4b07c3f4a4b7b6c",
+        "iron-rsl, d06f35207c4272c4",
+        "iron-kv, 40cecb67814a95d1",
+        "raft-service, b893e7118f843a5b"
     })
     void builtInServiceIsDeclaredCompatibleWithItsReleasedCode(
             String service, String releasedDigest) {

@@ -35,14 +35,20 @@ final class SteppedCluster implements AutoCloseable {
     private final Map<HostName, HostLoop> loops = new LinkedHashMap<>();
     private final Map<HostName, DiskJournal> journals = new HashMap<>();
     private final ArrayDeque<Host.Sent> replies = new ArrayDeque<>();
-    private final HostName client = new HostName("client", 7);
+    private final HostName client;
     private final Path data;
     private final List<HostName> servers;
     private final Supplier<ClientSession> session;
     private long now = 1_800_000_000_000L;
 
     SteppedCluster(Path data, HostCode code, int size) {
+        this(data, code, size, 7);
+    }
+
+    /// @param clientNumber must differ from that of a client that has used the directories before
+    SteppedCluster(Path data, HostCode code, int size, int clientNumber) {
         this.data = data;
+        client = new HostName("client", clientNumber);
         servers =
                 IntStream.range(0, size)
                         .mapToObj(i -> new HostName(code.serverRoles().getFirst(), i))

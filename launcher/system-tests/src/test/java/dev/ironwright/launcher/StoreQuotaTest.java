@@ -87,9 +87,73 @@ class StoreQuotaTest {
             cluster.stop(0);
             assertEquals("v", cluster.ask(service.get("k")));
             assertTrue(cluster.ask(service.put("other", "v")).startsWith("!OOM"));
-            assertEquals(
-                    "" + (8 << 20),
-                    StoreQuota.resolve(code, Map.of(), 123 << 20).get("maxStoreBytes"));
+        }
+    }
+
+    @Test
+    void defaultQuotaFitsSmallHeapsAndAStateTransfer() throws IOException {
+        var code = compile("raft-service");
+        Map.of(123L, 4L, 247L, 16L, 2048L, 128L, 8192L, 128L, Long.MAX_VALUE >> 20, 128L)
+                .forEach((heapMiB, quotaMiB) ->
+                        assertEquals(
+                                "" + (quotaMiB << 20),
+                                StoreQuota.resolve(code, Map.of(), heapMiB << 20)
+                                        .get("maxStoreBytes")));
+    }
+
+    /// Code without `quotaCountsBytes` wrote this archive with a quota of 1,000, and was killed. Each
+    /// journal admits the keys 10 to 13 with 100 Japanese characters each, and rejects key 14.
+    @ParameterizedTest
+    @CsvSource({"iron-rsl, %d=%s, %d", "raft-service, put %d %s, get %d", "iron-kv, %d=%s, %d"})
+    void releasedJournalCountsCharactersAndNewWritesCountBytes(
+            String service, String put, String get) throws Exception {
+        ServerRecoveryTest.extractArchive("quota-in-characters.zip", folder);
+        var code = compile(service);
+        var value = "東".repeat(100);
+        try (var cluster = new SteppedCluster(folder.resolve(service), code, 3, 8)) {
+            cluster.run(10_000); // Advances the clock beyond the journals' time.
+            for (int start = 0; start < 2; start++) {
+                cluster.start(code, settings(code, 4 * 430 + 429));
+                assertEquals(value, cluster.ask(get.formatted(13)));
+                assertNotEquals(value, cluster.ask(get.formatted(14)));
+                assertTrue(cluster.ask(put.formatted(14, value)).startsWith("!OOM"));
+                assertFalse(cluster.ask(put.formatted(14, "東".repeat(99))).startsWith("!OOM"));
+                cluster.kill();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"iron-rsl, %d=%s", "raft-service, put %d %s", "iron-kv, %d=%s"})
+    void storeThatFillsWhileRunningIsReportedInTheLogAndMetrics(String service, String put)
+            throws Exception {
+        var code = compile(service);
+        var log = new CopyOnWriteArrayList<String>();
+        var configuration = new OperatedCluster(folder, code, 1, settings(code, 900)).configuration;
+        try (var server =
+                        RunningServer.start(
+                                code, configuration.servers().getFirst(), configuration, log::add);
+                var client = Client.connect(code, configuration);
+                var http = HttpClient.newHttpClient()) {
+            var uri =
+                    URI.create(
+                            "http://127.0.0.1:%s/metrics"
+                                    .formatted(server.statusPort().orElseThrow()));
+            var request = HttpRequest.newBuilder(uri).build();
+            for (int key = 10; key < 13; key++) {
+                client.ask(put.formatted(key, "東".repeat(100)).getBytes(UTF_8)).get();
+                var metrics = http.send(request, BodyHandlers.ofString()).body().lines().toList();
+                assertTrue(
+                        metrics.contains("ironwright_store_bytes " + (key == 10 ? 430 : 860)),
+                        metrics::toString);
+                assertTrue(metrics.contains("ironwright_store_quota_bytes 900"));
+                assertTrue(metrics.contains("ironwright_store_nearly_full " + (key == 10 ? 0 : 1)));
+                assertEquals(key < 12, metrics.contains("ironwright_store_rejections_total 0"));
+            }
+            for (var problem : List.of("nearly full", "too full for some writes")) {
+                OperatedCluster.await(
+                        problem, () -> log.toString().contains(problem + ": it holds 860 bytes"));
+            }
         }
     }
 

@@ -93,9 +93,14 @@ final class AdminService {
         if (nowMillis != lastObservedMillis) {
             lastObservedMillis = nowMillis;
             status.healthMonitor().sendDueProbes();
+            status.storeMonitor().check(nowMillis);
             hostLoop.host().replicaView().ifPresent(events::logReplicaChanges);
         }
         return delayMillis;
+    }
+
+    void onClientResponse(byte[] frame) {
+        status.storeMonitor().onResponse(frame);
     }
 
     void onClosed(Connection connection, CloseReason reason, String detail) {

@@ -6,7 +6,6 @@ import dev.ironwright.runtime.disk.NoJournal;
 import dev.ironwright.runtime.internal.config.StoreQuota;
 import dev.ironwright.runtime.internal.redis.RedisListener;
 import dev.ironwright.runtime.internal.status.ServerLog;
-import dev.ironwright.runtime.internal.status.StoreUsage;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +50,14 @@ public final class RunningServer implements AutoCloseable {
         transport = resources.transport;
         this.hostLoop = hostLoop;
         hostLoop.startTimers(configuration.timers());
-        status = new ServerStatus(setup, configuration, transport, hostLoop, resources.counters);
+        status =
+                new ServerStatus(
+                        setup,
+                        configuration,
+                        transport,
+                        hostLoop,
+                        resources.counters,
+                        resources.warningSink);
         stepLog = openStepLog(setup, configuration);
         statusPage = openStatusPage(setup, configuration);
         try {
@@ -144,9 +150,6 @@ public final class RunningServer implements AutoCloseable {
                             .formatted(
                                     startupDescription,
                                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
-            StoreUsage.of(setup, hostLoop.host())
-                    .flatMap(StoreUsage::warning)
-                    .ifPresent(warningSink);
             return new RunningServer(setup, configuration, resources, hostLoop);
         } catch (IOException | RuntimeException e) {
             transport.close();

@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.internal.redis.RedisListener;
+import dev.ironwright.runtime.internal.status.StoreMonitor;
 import dev.ironwright.runtime.internal.status.StoreUsage;
 
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Collects a server's state and statistics for the status page and metrics.
 final class ServerStatus {
@@ -19,6 +21,7 @@ final class ServerStatus {
     private final HostLoop hostLoop;
     private final Counters counters;
     private final HealthMonitor healthMonitor;
+    private final StoreMonitor storeMonitor;
     private final long startNanos = System.nanoTime();
     private volatile Optional<RedisListener> redisListener = Optional.empty();
 
@@ -27,13 +30,15 @@ final class ServerStatus {
             ClusterConfiguration configuration,
             TcpTransport transport,
             HostLoop hostLoop,
-            Counters counters) {
+            Counters counters,
+            Consumer<String> log) {
         this.setup = setup;
         this.configuration = configuration;
         this.transport = transport;
         this.hostLoop = hostLoop;
         this.counters = counters;
         healthMonitor = new HealthMonitor(setup, transport, hostLoop, counters);
+        storeMonitor = new StoreMonitor(() -> StoreUsage.of(setup, hostLoop.host()), log);
     }
 
     void include(RedisListener listener) {
@@ -50,11 +55,7 @@ final class ServerStatus {
         status.put("address", "%s:%d".formatted(address.getHostString(), address.getPort()));
         status.put("upSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
         status.putAll(healthMonitor.statusFields());
-        StoreUsage.of(setup, hostLoop.host())
-                .ifPresent(usage -> {
-                    status.put("storeBytes", usage.bytes());
-                    status.put("maxStoreBytes", usage.quotaBytes());
-                });
+        storeMonitor.addTo(status);
         var queuedBytesByPeer = new LinkedHashMap<HostName, Long>();
         hostLoop.peerLinks()
                 .forEach(peerLink ->
@@ -70,6 +71,10 @@ final class ServerStatus {
         status.put("journalMicros", journalLatencyStats());
         status.put("parameters", setup.parameters());
         return status;
+    }
+
+    StoreMonitor storeMonitor() {
+        return storeMonitor;
     }
 
     HealthMonitor healthMonitor() {

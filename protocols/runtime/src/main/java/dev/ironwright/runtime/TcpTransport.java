@@ -232,8 +232,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
         if (!connection.needsFlush()) {
             unflushedConnections.add(connection);
         }
+        boolean isResponse = isClient(destination);
+        if (isResponse && adminService != null) {
+            adminService.onClientResponse(frame);
+        }
         boolean isQueued =
-                isClient(destination)
+                isResponse
                         ? replyBacklog.send(connection, destination.index(), frame)
                         : connection.send(destination.index(), frame);
         if (!isQueued) {

@@ -43,6 +43,8 @@ import java.util.stream.IntStream;
 /// @param callers the number of clients that route requests as running clients do
 /// @param outage whether each caller may lose contact with one host
 /// @param maxStoreBytes the quota of the key-value store; 0 for none, -1 to derive it from the heap
+/// @param quotaCountsBytes whether the quota counts bytes; false counts characters, and exists to
+///   replay older journals
 public record Bounds(
         @Default("2") @Range(min = 1, max = 5) int hosts,
         @Default("1") @Range(min = 0, max = 3) int clients,
@@ -69,7 +71,9 @@ public record Bounds(
         @Default("0") @Range(min = 0, max = 3) int callers,
         @Default("false") boolean outage,
         @Default("0") @Running(value = "-1", before = "0") @Range(min = -1) @Tuning
-                long maxStoreBytes) {
+                long maxStoreBytes,
+        @Default("true") @Running(value = "true", before = "false") @Tuning
+                boolean quotaCountsBytes) {
 
     /// @throws IllegalArgumentException when the keys are not in order, or the bounds conflict
     public Bounds {
@@ -236,6 +240,62 @@ public record Bounds(
             boolean lossy,
             int underWay,
             int callers,
+            boolean outage,
+            long maxStoreBytes) {
+        this(
+                hosts,
+                clients,
+                keys,
+                values,
+                gets,
+                sets,
+                redirects,
+                shards,
+                forgeries,
+                careless,
+                ignores,
+                acks,
+                scheduler,
+                resendEvery,
+                maxSeqno,
+                maxDelegations,
+                maxHashtableSize,
+                remembersRequests,
+                remembersDeliveries,
+                recordsHistory,
+                lossy,
+                underWay,
+                callers,
+                outage,
+                maxStoreBytes,
+                false);
+    }
+
+    @Deprecated
+    public Bounds(
+            int hosts,
+            int clients,
+            List<Integer> keys,
+            List<Integer> values,
+            int gets,
+            int sets,
+            int redirects,
+            int shards,
+            int forgeries,
+            boolean careless,
+            boolean ignores,
+            boolean acks,
+            Scheduler scheduler,
+            int resendEvery,
+            int maxSeqno,
+            int maxDelegations,
+            int maxHashtableSize,
+            boolean remembersRequests,
+            boolean remembersDeliveries,
+            boolean recordsHistory,
+            boolean lossy,
+            int underWay,
+            int callers,
             boolean outage) {
         this(
                 hosts,
@@ -262,7 +322,8 @@ public record Bounds(
                 underWay,
                 callers,
                 outage,
-                0);
+                0,
+                false);
     }
 
     @Deprecated
@@ -314,7 +375,8 @@ public record Bounds(
                 underWay,
                 0,
                 false,
-                0);
+                0,
+                false);
     }
 
     @Deprecated
@@ -365,6 +427,7 @@ public record Bounds(
                 underWay,
                 0,
                 false,
-                0);
+                0,
+                false);
     }
 }

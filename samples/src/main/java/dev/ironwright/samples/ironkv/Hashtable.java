@@ -3,6 +3,7 @@ package dev.ironwright.samples.ironkv;
 import com.google.common.primitives.Ints;
 
 import dev.ironwright.protocols.Added;
+import dev.ironwright.protocols.KeyValueQuota;
 import dev.ironwright.protocols.KeyValueTable;
 
 import org.pcollections.TreePMap;
@@ -59,8 +60,14 @@ public record Hashtable(Map<Integer, Integer> values, @Added Map<String, String>
         return new Hashtable(table.values(), KeyValueTable.with(strings, key, value));
     }
 
-    /// Returns the size that counts towards the quota.
+    /// Returns the size in bytes.
     long bytes() {
+        return KeyValueTable.ENTRY_BYTES * values.size() + KeyValueTable.bytesOf(strings);
+    }
+
+    /// Returns the size that counts towards the quota.
+    long sizeFor(KeyValueQuota quota) {
+        if (quota.countsBytes()) return bytes();
         return KeyValueTable.ENTRY_BYTES * values.size() + KeyValueTable.sizeOf(strings);
     }
 

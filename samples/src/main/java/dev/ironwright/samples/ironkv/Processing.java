@@ -117,8 +117,9 @@ record Processing(Host self, Packet<SingleMessage> in, Local at, Bounds bounds) 
     /// Returns the possible transitions: apply the change and reply, or ignore the request.
     /// Ignoring is the only option once the sequence numbers are exhausted.
     private List<Outcome.Move<Host>> replyOrIgnore(Host nextState, KvMessage answer) {
-        var quota = new KeyValueQuota(bounds.maxStoreBytes());
-        if (quota.maxBytes() > 0 && !quota.allows(self.h().bytes(), nextState.h().bytes())) {
+        var quota = new KeyValueQuota(bounds.maxStoreBytes(), bounds.quotaCountsBytes());
+        if (quota.maxBytes() > 0
+                && !quota.allows(self.h().sizeFor(quota), nextState.h().sizeFor(quota))) {
             return replyOrIgnore(self, new TransactionReply(quota.rejection()));
         }
         var sendResult = nextState.sd().send(in.source(), answer, bounds.maxSeqno());

@@ -40,6 +40,8 @@ import java.util.function.Supplier;
 /// @param maxStoreBytes the quota of the key-value store; 0 for none, -1 to derive it from the heap
 /// @param joinsSuspicion whether a replica that catches up quietly resumes its view timeout once
 ///   the view is suspected; false can stall the service, and exists to replay older journals
+/// @param quotaCountsBytes whether the quota counts bytes; false counts characters, and exists to
+///   replay older journals
 public record Parameters(
         @Default("free") Scheduling scheduler,
         @Default("counter") Application application,
@@ -67,8 +69,9 @@ public record Parameters(
                 boolean catchesUpQuietly,
         @Default("0") @Running(value = "-1", before = "0") @Range(min = -1) @Tuning
                 long maxStoreBytes,
+        @Default("true") @Running(value = "true", before = "false") @Tuning boolean joinsSuspicion,
         @Default("true") @Running(value = "true", before = "false") @Tuning
-                boolean joinsSuspicion) {
+                boolean quotaCountsBytes) {
 
     public Parameters {
         if (maxIntegerVal <= maxLogLength) {
@@ -87,7 +90,7 @@ public record Parameters(
     @Opaque
     String toLoggedRequest(String request) {
         return application == Application.KEY_VALUE
-                ? new KeyValueQuota(maxStoreBytes).attachTo(request)
+                ? new KeyValueQuota(maxStoreBytes, quotaCountsBytes).attachTo(request)
                 : request;
     }
 
@@ -156,6 +159,54 @@ public record Parameters(
             int maxLogBytes,
             int maxQueueBytes,
             boolean catchesUpQuietly,
+            long maxStoreBytes,
+            boolean joinsSuspicion) {
+        this(
+                scheduler,
+                application,
+                maxLogLength,
+                maxBatchSize,
+                maxBatchDelay,
+                baselineViewTimeoutPeriod,
+                heartbeatPeriod,
+                maxIntegerVal,
+                cacheForgets,
+                maxRequestSize,
+                catchesUp,
+                catchUpPause,
+                rememberedClients,
+                restsWhenIdle,
+                catchesUpWithVotes,
+                maxBatchBytes,
+                maxLogBytes,
+                maxQueueBytes,
+                catchesUpQuietly,
+                maxStoreBytes,
+                joinsSuspicion,
+                false);
+    }
+
+    @Deprecated
+    public Parameters(
+            Scheduling scheduler,
+            Application application,
+            int maxLogLength,
+            int maxBatchSize,
+            long maxBatchDelay,
+            long baselineViewTimeoutPeriod,
+            long heartbeatPeriod,
+            long maxIntegerVal,
+            boolean cacheForgets,
+            int maxRequestSize,
+            boolean catchesUp,
+            int catchUpPause,
+            int rememberedClients,
+            boolean restsWhenIdle,
+            boolean catchesUpWithVotes,
+            int maxBatchBytes,
+            int maxLogBytes,
+            int maxQueueBytes,
+            boolean catchesUpQuietly,
             long maxStoreBytes) {
         this(
                 scheduler,
@@ -178,7 +229,8 @@ public record Parameters(
                 maxQueueBytes,
                 catchesUpQuietly,
                 maxStoreBytes,
-                true);
+                true,
+                false);
     }
 
     @Deprecated
@@ -223,7 +275,8 @@ public record Parameters(
                 maxQueueBytes,
                 catchesUpQuietly,
                 0,
-                true);
+                true,
+                false);
     }
 
     @Deprecated
@@ -264,7 +317,8 @@ public record Parameters(
                 0,
                 false,
                 0,
-                true);
+                true,
+                false);
     }
 
     @Deprecated
@@ -304,6 +358,7 @@ public record Parameters(
                 0,
                 false,
                 0,
-                true);
+                true,
+                false);
     }
 }

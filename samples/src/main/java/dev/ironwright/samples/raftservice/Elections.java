@@ -82,7 +82,7 @@ public interface Elections {
 
         @Deprecated
         public CountPreVote() {
-            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0));
+            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0, false));
         }
     }
 
@@ -117,7 +117,7 @@ public interface Elections {
 
         @Deprecated
         public CountVote() {
-            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0));
+            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0, false));
         }
     }
 }

@@ -17,6 +17,8 @@ import dev.ironwright.protocols.*;
 /// @param catchUpTimeout how long a follower waits for missing entries, in milliseconds
 /// @param legacy whether to behave as releases without this parameter, to replay their journals
 /// @param maxStoreBytes the quota of the key-value store; 0 for none, -1 to derive it from the heap
+/// @param quotaCountsBytes whether the quota counts bytes; false counts characters, and exists to
+///   replay older journals
 public record Parameters(
         @Default("2") @Running("3") @Range(min = 1, max = 9) int members,
         @Default("0") @Running("1000") @Range(min = 0, max = 3_600_000) @Tuning
@@ -33,11 +35,39 @@ public record Parameters(
                 long catchUpTimeout,
         @Default("false") @Running(value = "false", before = "true") @Tuning boolean legacy,
         @Default("0") @Running(value = "-1", before = "0") @Range(min = -1) @Tuning
-                long maxStoreBytes) {
+                long maxStoreBytes,
+        @Default("true") @Running(value = "true", before = "false") @Tuning
+                boolean quotaCountsBytes) {
 
     /// Returns the server's election timeout, staggered by index to avoid split votes.
     long staggeredTimeout(Local at) {
         return electionTimeout + electionTimeout * at.index() / at.role().size();
+    }
+
+    @Deprecated
+    public Parameters(
+            int members,
+            long electionTimeout,
+            long heartbeatPeriod,
+            boolean preVote,
+            int logLength,
+            int batchSize,
+            int bufferBytes,
+            long catchUpTimeout,
+            boolean legacy,
+            long maxStoreBytes) {
+        this(
+                members,
+                electionTimeout,
+                heartbeatPeriod,
+                preVote,
+                logLength,
+                batchSize,
+                bufferBytes,
+                catchUpTimeout,
+                legacy,
+                maxStoreBytes,
+                false);
     }
 
     @Deprecated
@@ -61,7 +91,8 @@ public record Parameters(
                 bufferBytes,
                 catchUpTimeout,
                 legacy,
-                0);
+                0,
+                false);
     }
 
     @Deprecated
@@ -82,6 +113,7 @@ public record Parameters(
                 16000000,
                 0,
                 false,
-                0);
+                0,
+                false);
     }
 }

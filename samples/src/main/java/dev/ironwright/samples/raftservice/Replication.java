@@ -109,7 +109,7 @@ public interface Replication {
 
         @Deprecated
         public CountCopies() {
-            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0));
+            this(new Parameters(2, 0, 1, false, 1000, 100, 16000000, 0, false, 0, false));
         }
     }
 

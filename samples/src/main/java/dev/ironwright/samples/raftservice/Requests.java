@@ -44,7 +44,9 @@ public interface Requests {
             var members = membersAfter(self.log().configuration().members(), command, at);
             if (members.isPresent()) return changeMembership(self, in, members.get(), at);
             if (SizeLimits.isLogFull(self, parameters)) return skip("too many uncommitted entries");
-            var text = new KeyValueQuota(parameters.maxStoreBytes()).attachTo(request.command());
+            var quota =
+                    new KeyValueQuota(parameters.maxStoreBytes(), parameters.quotaCountsBytes());
+            var text = quota.attachTo(request.command());
             return Leading.append(
                     self, new Entry.Execute(in.source(), request.number(), text), at, parameters);
         }

@@ -40,6 +40,7 @@ class ByteLimitsTest {
                     LIMIT,
                     true,
                     0,
+                    true,
                     true);
     private static final Ballot BALLOT = new Ballot(1, 0);
     private static final RequestBatch BATCH = new RequestBatch(List.of(request(0)));

@@ -37,7 +37,7 @@ class ServerStepsTest {
     private static final HostId FOLLOWER = new HostId("server", 1);
 
     private final Parameters parameters =
-            new Parameters(2, 1000, 0, true, 10_000, 100, LIMIT, 5000, false, 0);
+            new Parameters(2, 1000, 0, true, 10_000, 100, LIMIT, 5000, false, 0, true);
     private final Node leader = new Node(LEADER);
     private final Node follower = new Node(FOLLOWER);
     private final List<String> replies = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.ironwright.runtime.internal.config;
 
 import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.TcpTransport;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -10,10 +11,17 @@ import java.util.OptionalLong;
 public final class StoreQuota {
 
     private static final String PARAMETER = "maxStoreBytes";
+    private static final String UNIT_PARAMETER = "quotaCountsBytes";
     private static final String AUTOMATIC = "-1";
 
     /// Writing and verifying a snapshot takes several copies of the store.
     private static final int HEAP_PER_STORED_BYTE = 16;
+
+    /// Below this size, a replica's log takes as much of a snapshot as its store.
+    private static final long SMALL_HEAP_BYTES = 256L << 20;
+
+    /// A state transfer is one message, which also holds the cached replies.
+    private static final long MAX_AUTOMATIC_BYTES = TcpTransport.SERVER_FRAME / 2;
 
     private StoreQuota() {}
 
@@ -52,12 +60,23 @@ public final class StoreQuota {
         resolved.putAll(parameters);
         if (code.canonicalParameter(PARAMETER, resolved.getOrDefault(PARAMETER, ""))
                 .equals(AUTOMATIC)) {
-            // Some collectors report slightly less than -Xmx.
-            long nominalHeapBytes = heapBytes + heapBytes / 7;
-            resolved.put(
-                    PARAMETER,
-                    Long.toString(Long.highestOneBit(nominalHeapBytes / HEAP_PER_STORED_BYTE)));
+            resolved.put(PARAMETER, Long.toString(automaticQuota(heapBytes)));
         }
         return resolved;
+    }
+
+    private static long automaticQuota(long heapBytes) {
+        // Some collectors report slightly less than -Xmx. An unlimited heap is Long.MAX_VALUE.
+        long nominalHeapBytes = Math.min(heapBytes, Long.MAX_VALUE / 2) + heapBytes / 7;
+        long share = nominalHeapBytes / HEAP_PER_STORED_BYTE;
+        return Math.min(
+                Long.highestOneBit(nominalHeapBytes < SMALL_HEAP_BYTES ? share / 2 : share),
+                MAX_AUTOMATIC_BYTES);
+    }
+
+    /// Returns whether the service measures its store in bytes rather than characters.
+    public static boolean countsBytes(HostCode code, Map<String, String> parameters) {
+        var text = parameters.getOrDefault(UNIT_PARAMETER, "false");
+        return code.canonicalParameter(UNIT_PARAMETER, text).equals("true");
     }
 }

@@ -61,8 +61,23 @@ public record HostSnapshot(
     }
 
     public byte[] encode() {
-        var writer = new ByteWriter(1 << 16);
-        writer.putVarLong(timeMillis).putVarLong(sentMessageCount).putBytes(encodedHostState.get());
+        var packets = encodePackets();
+        var state = encodedHostState.get();
+        // A buffer of the exact size saves three copies of a state that may fill much of the heap.
+        int headerBytes =
+                ByteWriter.varLongLength(timeMillis)
+                        + ByteWriter.varLongLength(sentMessageCount)
+                        + ByteWriter.varLongLength(state.length);
+        return new ByteWriter(Math.addExact(headerBytes + packets.length, state.length))
+                .putVarLong(timeMillis)
+                .putVarLong(sentMessageCount)
+                .putBytes(state)
+                .putRaw(packets)
+                .finish();
+    }
+
+    private byte[] encodePackets() {
+        var writer = new ByteWriter(1 << 10);
         writer.putVarLong(deferredPackets.size());
         for (var packet : deferredPackets) {
             writer.putHostName(packet.to()).putBytes(packet.message());

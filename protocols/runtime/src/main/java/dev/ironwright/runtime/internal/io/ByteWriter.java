@@ -63,7 +63,11 @@ public final class ByteWriter {
 
     /// Writes the length, then the bytes.
     public ByteWriter putBytes(byte[] payload) {
-        putVarLong(payload.length);
+        return putVarLong(payload.length).putRaw(payload);
+    }
+
+    /// Writes the bytes without their length.
+    public ByteWriter putRaw(byte[] payload) {
         ensureCapacity(payload.length);
         System.arraycopy(payload, 0, bytes, size, payload.length);
         size += payload.length;

@@ -21,6 +21,7 @@ public final class PrometheusFormatter {
                 "Time since the server started.",
                 status.get("upSeconds"));
         formatter.addHealthMetrics(status);
+        formatter.addStoreMetrics(status);
         statusSection(status, "counters")
                 .forEach((name, value) ->
                         formatter.addMetric(
@@ -65,6 +66,25 @@ public final class PrometheusFormatter {
         statusSection(status, "lag")
                 .forEach((replica, lag) ->
                         appendSample(lagMetric + formatLabel("replica", replica), lag));
+    }
+
+    private void addStoreMetrics(Map<String, Object> status) {
+        addMetric(
+                "ironwright_store_bytes", "Size of the key-value store.", status.get("storeBytes"));
+        addMetric(
+                "ironwright_store_quota_bytes",
+                "The store's quota; 0 if it has none.",
+                status.get("maxStoreBytes"));
+        if (status.get("storeNearlyFull") instanceof Boolean isNearlyFull) {
+            addMetric(
+                    "ironwright_store_nearly_full",
+                    "Whether the store has reached 90% of its quota.",
+                    isNearlyFull ? 1 : 0);
+        }
+        addMetric(
+                "ironwright_store_rejections_total",
+                "Responses that reject a write because of the quota.",
+                status.get("storeRejections"));
     }
 
     private void addNetworkMetrics(Map<String, Object> status) {

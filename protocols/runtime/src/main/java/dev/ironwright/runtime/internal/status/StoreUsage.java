@@ -23,19 +23,23 @@ public record StoreUsage(long bytes, long quotaBytes) {
 
     /// Measures the store, if the host has one. Must not run concurrently with the host.
     public static Optional<StoreUsage> of(HostSetup setup, Host host) {
-        var quota = StoreQuota.of(setup.code(), setup.allParameters());
+        var parameters = setup.allParameters();
+        var quota = StoreQuota.of(setup.code(), parameters);
         if (quota.isEmpty()) {
             return Optional.empty();
         }
         var generatedHost = host instanceof SessionHost sessions ? sessions.innerHost() : host;
+        var sizeMethod = StoreQuota.countsBytes(setup.code(), parameters) ? "bytesOf" : "sizeOf";
         try {
-            return measure(generatedHost).map(bytes -> new StoreUsage(bytes, quota.getAsLong()));
+            return measure(generatedHost, sizeMethod)
+                    .map(bytes -> new StoreUsage(bytes, quota.getAsLong()));
         } catch (ReflectiveOperationException _) {
             return Optional.empty(); // The host is handwritten, or does not use KeyValueTable.
         }
     }
 
-    private static Optional<Long> measure(Host host) throws ReflectiveOperationException {
+    private static Optional<Long> measure(Host host, String sizeMethod)
+            throws ReflectiveOperationException {
         if (!(call(host.getClass().getDeclaredMethod("saved"), host) instanceof Record state)) {
             return Optional.empty();
         }
@@ -45,7 +49,7 @@ public record StoreUsage(long bytes, long quotaBytes) {
             for (var component : owner.getClass().getRecordComponents()) {
                 var value = call(component.getAccessor(), owner);
                 if (component.getGenericType().getTypeName().equals(TABLE_TYPE)) {
-                    return Optional.of(sizeOf(owner, value, host.getClass()));
+                    return Optional.of(sizeOf(owner, value, host.getClass(), sizeMethod));
                 }
                 if (value instanceof Record nested) {
                     recordsToVisit.add(nested);
@@ -56,7 +60,7 @@ public record StoreUsage(long bytes, long quotaBytes) {
     }
 
     /// A store that holds more than its table declares `long bytes()`.
-    private static long sizeOf(Record store, Object table, Class<?> hostClass)
+    private static long sizeOf(Record store, Object table, Class<?> hostClass, String sizeMethod)
             throws ReflectiveOperationException {
         for (var method : store.getClass().getDeclaredMethods()) {
             if (method.getName().equals("bytes")
@@ -69,7 +73,7 @@ public record StoreUsage(long bytes, long quotaBytes) {
                 hostClass
                         .getClassLoader()
                         .loadClass(hostClass.getPackageName() + ".runtime.KeyValueTable");
-        return (long) tables.getMethod("sizeOf", Map.class).invoke(null, table);
+        return (long) tables.getMethod(sizeMethod, Map.class).invoke(null, table);
     }
 
     private static Object call(Method method, Object target) throws ReflectiveOperationException {
@@ -77,15 +81,9 @@ public record StoreUsage(long bytes, long quotaBytes) {
         return method.invoke(target);
     }
 
-    /// Returns a warning if the store is at or above its quota.
-    public Optional<String> warning() {
-        if (quotaBytes == 0 || bytes < quotaBytes) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                ("the store holds %s bytes and its quota is %s bytes, so writes that enlarge it"
-                                + " are rejected. Delete keys, or raise set.maxStoreBytes, whose"
-                                + " default grows with the heap")
-                        .formatted(bytes, quotaBytes));
+    /// Returns whether the store has reached 90% of its quota. It rarely reaches the quota
+    /// itself, because the write that would exceed it is rejected.
+    public boolean isNearlyFull() {
+        return quotaBytes > 0 && bytes >= quotaBytes - quotaBytes / 10;
     }
 }
