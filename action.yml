@@ -38,7 +38,7 @@ runs:
         show-download-progress: true
         problem-matcher: false
     - id: cache
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v6
       with:
         path: ${{ runner.temp }}/${{ steps.prepare.outputs.key }}
         key: ${{ steps.prepare.outputs.key }}
@@ -51,7 +51,7 @@ runs:
       run: '"$ACTION/.ci/cached-build" "$BUILD"'
     # actions/cache alone would save the build only if the job succeeds.
     - if: steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v6
       with:
         path: ${{ runner.temp }}/${{ steps.prepare.outputs.key }}
         key: ${{ steps.prepare.outputs.key }}

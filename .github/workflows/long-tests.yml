@@ -18,8 +18,8 @@ jobs:
         shard: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19]
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25, cache: maven}
       - name: Install bubblewrap, the sandbox for grading, and cvc5, which rechecks proofs
         run: |
@@ -29,15 +29,15 @@ jobs:
   other-tiers:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25, cache: maven}
       - run: sudo apt-get update && sudo apt-get install -y cvc5
       - run: ./mvnw -B -ntp -Pcluster -Dtests.excluded=long,stress -Dtests.seed="$TESTS_SEED" verify
   stress:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25, cache: maven}
       - run: ./mvnw -B -ntp -Plong -Dtests.included=stress -Dtests.seed="$TESTS_SEED" verify

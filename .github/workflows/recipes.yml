@@ -9,9 +9,9 @@ jobs:
   recipes:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {fetch-depth: 0}
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25, cache: maven}
       - run: gh release download "$GITHUB_REF_NAME" --dir target/packages
         env:

@@ -14,8 +14,8 @@ jobs:
         os: [ubuntu-latest, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25, cache: maven}
       - if: runner.os != 'Windows'
         run: ./ironwright package
@@ -24,17 +24,17 @@ jobs:
         run: |
           call ironwright.cmd --version || exit /b 1
           "%JAVA_HOME%\bin\java" launcher\src\main\java\dev\ironwright\launcher\build\Packages.java . || exit /b 1
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: {name: "${{ matrix.os }}", path: launcher/target/packages}
   draft:
     needs: [packages, tests]
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {fetch-depth: 0}
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25, cache: maven}
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: {path: target/packages, merge-multiple: true}
       - run: .ci/recipes release
         env:
