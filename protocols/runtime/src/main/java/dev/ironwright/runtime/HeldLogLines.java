@@ -1,5 +1,7 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.io.PrivateFiles;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,8 +46,14 @@ final class HeldLogLines {
         var contents = ByteBuffer.allocate(HEADER_BYTES + staged.length);
         contents.putLong(frameChecksum).putLong(logOffset).putInt(staged.length).put(staged);
         // Truncating would make some file systems flush the file.
-        Files.write(
-                stagingFile, contents.array(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try (var file =
+                PrivateFiles.open(
+                        stagingFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            contents.flip();
+            while (contents.hasRemaining()) {
+                file.write(contents);
+            }
+        }
     }
 
     /// Logs the staged lines, whose frame is now durable. They stay staged if that fails.

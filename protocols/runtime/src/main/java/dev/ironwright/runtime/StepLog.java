@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import com.google.gson.JsonObject;
 
+import dev.ironwright.runtime.internal.io.PrivateFiles;
 import dev.ironwright.runtime.internal.status.StepLogJson;
 
 import org.jspecify.annotations.Nullable;
@@ -48,14 +49,15 @@ public final class StepLog implements StepListener, AutoCloseable {
     /// Opens a host's log for appending.
     public static StepLog open(Path folder, String protocolName, HostName hostName)
             throws IOException {
-        Files.createDirectories(folder);
+        PrivateFiles.createDirectories(folder);
         return new StepLog(protocolName, hostName, folder.resolve(hostName + ENDING));
     }
 
     private OutputStream openedOutput() throws IOException {
         if (out == null) {
             boolean hasIncompleteLine = hasIncompleteLastLine(file);
-            out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+            out = Files.newOutputStream(file, StandardOpenOption.APPEND);
             if (hasIncompleteLine) {
                 out.write('\n');
             }

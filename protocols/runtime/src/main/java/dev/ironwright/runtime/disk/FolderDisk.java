@@ -1,5 +1,7 @@
 package dev.ironwright.runtime.disk;
 
+import dev.ironwright.runtime.internal.io.PrivateFiles;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// A [Disk] backed by a file system directory, which is locked against other processes.
+/// New files and directories are private to their owner.
 public final class FolderDisk implements Disk {
 
     private static final String LOCK_FILE_NAME = "lock";
@@ -34,7 +37,7 @@ public final class FolderDisk implements Disk {
     public static FolderDisk open(Path folder) throws IOException {
         createDurably(folder.toAbsolutePath());
         var lockChannel =
-                FileChannel.open(
+                PrivateFiles.open(
                         folder.resolve(LOCK_FILE_NAME),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE);
@@ -78,7 +81,7 @@ public final class FolderDisk implements Disk {
     @Override
     public Output create(String fileName) throws IOException {
         return new FileOutput(
-                FileChannel.open(
+                PrivateFiles.open(
                         folder.resolve(fileName),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,
@@ -90,7 +93,7 @@ public final class FolderDisk implements Disk {
         var file = overwriteChannels.get(fileName);
         if (file == null) {
             file =
-                    FileChannel.open(
+                    PrivateFiles.open(
                             folder.resolve(fileName),
                             StandardOpenOption.CREATE,
                             StandardOpenOption.WRITE);
@@ -134,7 +137,7 @@ public final class FolderDisk implements Disk {
         var parent = folder.getParent();
         if (parent != null && !Files.isDirectory(folder)) {
             createDurably(parent);
-            Files.createDirectories(folder);
+            PrivateFiles.createDirectories(folder);
             sync(parent);
         }
     }
