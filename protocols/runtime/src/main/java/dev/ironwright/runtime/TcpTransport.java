@@ -1,5 +1,6 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.host.PauseGuard;
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
 import dev.ironwright.runtime.internal.net.ConnectionLimits;
@@ -59,6 +60,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final List<Connection> unflushedConnections = new ArrayList<>();
     private final Map<HostName, String> errorsByServer = new TreeMap<>();
     private final ReplyBacklog replyBacklog = new ReplyBacklog(SEND_QUEUE_BYTES, TOTAL_REPLY_BYTES);
+    private final PauseGuard pauseGuard = new PauseGuard(System.nanoTime());
     private @Nullable Runner runner;
     private @Nullable AdminService adminService;
     private boolean isTurnScheduled;
@@ -188,7 +190,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
     }
 
     private void runTurn(Runner hostRunner) {
-        long delayMillis = hostRunner.turn.applyAsLong(System.currentTimeMillis());
+        long nowMillis =
+                System.currentTimeMillis(); // Read first, in case a pause follows the guard.
+        long delayMillis = pauseGuard.delayMillis(System.nanoTime());
+        if (delayMillis == 0) {
+            delayMillis = hostRunner.turn.applyAsLong(nowMillis);
+        }
         if (delayMillis == 0 && !isTurnScheduled) {
             isTurnScheduled = true;
             // Scheduling the task, instead of executing it, lets pending network I/O run
