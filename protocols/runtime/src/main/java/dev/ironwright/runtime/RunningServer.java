@@ -3,6 +3,7 @@ package dev.ironwright.runtime;
 import dev.ironwright.runtime.disk.DiskJournal;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.disk.NoJournal;
+import dev.ironwright.runtime.internal.config.SlowHeartbeats;
 import dev.ironwright.runtime.internal.config.StoreQuota;
 import dev.ironwright.runtime.internal.redis.RedisListener;
 import dev.ironwright.runtime.internal.status.ServerLog;
@@ -135,6 +136,8 @@ public final class RunningServer implements AutoCloseable {
                                     hostCode,
                                     configuration.parameters(),
                                     Runtime.getRuntime().maxMemory()));
+            SlowHeartbeats.inParameters(hostCode, setup.allParameters()).forEach(warningSink);
+            SlowHeartbeats.inTimers(hostCode.timers(), configuration.timers()).forEach(warningSink);
             if (configuration.data().isPresent()) {
                 var folder = configuration.data().get().resolve(serverName.toString());
                 startupDescription =
