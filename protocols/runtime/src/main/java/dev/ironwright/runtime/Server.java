@@ -1,6 +1,5 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.net.ConnectionLimits;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
 import java.io.IOException;
@@ -158,10 +157,6 @@ public final class Server {
     }
 
     private int startAndServe(HostName serverName, ClusterConfiguration configuration) {
-        System.getProperties()
-                .putIfAbsent(
-                        "jdk.httpserver.maxConnections",
-                        Integer.toString(ConnectionLimits.STATUS_PORT));
         var log = new ServerLog(serverName, InstantSource.system(), err::println);
         try {
             return serveUntilFailure(

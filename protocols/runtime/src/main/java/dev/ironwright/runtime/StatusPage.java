@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import dev.ironwright.runtime.internal.net.ConnectionLimits;
 import dev.ironwright.runtime.internal.status.ExchangeExecutor;
 import dev.ironwright.runtime.internal.status.PrometheusFormatter;
 
@@ -101,6 +102,11 @@ public final class StatusPage implements AutoCloseable {
             String title,
             Callable<Map<String, Object>> statusSupplier)
             throws IOException {
+        // The JDK has no limit by default, and reads this one when its first HTTP server starts.
+        System.getProperties()
+                .putIfAbsent(
+                        "jdk.httpserver.maxConnections",
+                        Integer.toString(ConnectionLimits.STATUS_PORT));
         var page = new StatusPage(publicAddress.isPresent(), title, statusSupplier);
         var addresses = new LinkedHashSet<InetAddress>();
         publicAddress.ifPresent(addresses::add);
