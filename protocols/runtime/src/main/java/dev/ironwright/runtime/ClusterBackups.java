@@ -5,6 +5,7 @@ import dev.ironwright.runtime.disk.DiskJournal;
 import dev.ironwright.runtime.disk.FolderDisk;
 import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.HostSnapshot;
+import dev.ironwright.runtime.internal.host.Rebuilding;
 import dev.ironwright.runtime.internal.host.Snapshots;
 import dev.ironwright.runtime.internal.host.UpgradeCheck;
 
@@ -34,10 +35,18 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
             throw new IllegalArgumentException(file + " already exists. Choose another name.");
         }
         var absentServers = adminClient.errorsByUnreachableServer.keySet();
-        if (!absentServers.stream().allMatch(this::isReplicated)) {
-            throw new IOException(
-                    "the backup would be incomplete. Start these servers: "
-                            + String.join("; ", adminClient.errorsByUnreachableServer.values()));
+        for (var server : absentServers) {
+            var obstacle = Rebuilding.obstacle(hostSetup(server));
+            if (obstacle.isPresent()) {
+                throw new IOException(
+                        "the backup would be incomplete: %s cannot be rebuilt from the others, because %s. Start these servers: %s"
+                                .formatted(
+                                        server,
+                                        obstacle.get(),
+                                        String.join(
+                                                "; ",
+                                                adminClient.errorsByUnreachableServer.values())));
+            }
         }
         if (adminClient.statusByServer.isEmpty()) {
             throw new IOException(
@@ -93,11 +102,8 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
     void replaceLostServers(AdminClient adminClient, List<HostName> lostServers)
             throws IOException, InterruptedException {
         for (var server : lostServers) {
-            if (!isReplicated(server)) {
-                throw new IllegalArgumentException(
-                        hostCode.protocol()
-                                + " is not replicated, so a server cannot be rebuilt. Restore all"
-                                + " servers from a backup.");
+            if (Rebuilding.obstacle(hostSetup(server)).isPresent()) {
+                throw new IllegalArgumentException(Rebuilding.remedy(hostSetup(server), server));
             }
             if (adminClient.statusByServer.containsKey(server)) {
                 throw new IllegalArgumentException(server + " is running. Stop it first.");
@@ -123,18 +129,6 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                     withRebuiltImages(adminClient.captureServerImages(incarnations), incarnations),
                     lostServers);
         }
-    }
-
-    /// Returns whether the server's state can be rebuilt from the other servers if it is lost.
-    /// This requires a replicated protocol that tolerates duplicate requests. Otherwise each
-    /// server keeps client sessions to detect duplicates, and these are stored nowhere else.
-    private boolean isReplicated(HostName server) {
-        return hostCode.toleratesDuplicates()
-                && hostSetup(server)
-                        .start()
-                        .replicaView()
-                        .filter(ReplicaView::canRebuild)
-                        .isPresent();
     }
 
     /// Returns a backup image for every server, in configuration order. The images of lost

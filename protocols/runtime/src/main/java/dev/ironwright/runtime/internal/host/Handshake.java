@@ -170,10 +170,12 @@ public final class Handshake {
     private void checkOwnDataLoss(Hello hello) {
         if (hello.receiverIncarnation() != 0 && hello.receiverIncarnation() != ownIncarnation) {
             throw new HostStoppedException(
-                    ("this server has lost data: %s expects its data directory to have ID %016x,"
-                         + " not %016x. Start it with the directory that has that ID, or rebuild"
-                         + " that with the replace command.")
-                            .formatted(peer.name, hello.receiverIncarnation(), ownIncarnation));
+                    "this server has lost data: %s expects its data directory to have ID %016x, not %016x. Start it with the directory that has that ID. %s"
+                            .formatted(
+                                    peer.name,
+                                    hello.receiverIncarnation(),
+                                    ownIncarnation,
+                                    remedyFor(host.selfPeer())));
         }
         boolean isKnownIncarnation = hello.senderIncarnation() == peer.incarnation;
         if (isKnownIncarnation
@@ -182,8 +184,8 @@ public final class Handshake {
             throw new HostStoppedException(
                     ("this server has lost data: its data directory is older than its"
                                     + " last exchange with %s. Start it with the newest copy of the"
-                                    + " directory, or rebuild it with the replace command.")
-                            .formatted(peer.name));
+                                    + " directory. %s")
+                            .formatted(peer.name, remedyFor(host.selfPeer())));
         }
     }
 
@@ -199,8 +201,9 @@ public final class Handshake {
             }
             return rejectForDataLoss(
                     ("its data directory has ID %016x instead of %016x. Start it with its previous"
-                                    + " data directory, or rebuild that with the replace command.")
-                            .formatted(hello.senderIncarnation(), peer.incarnation));
+                                    + " data directory. %s")
+                            .formatted(
+                                    hello.senderIncarnation(), peer.incarnation, remedyFor(peer)));
         }
         if (hello.lastReceivedSequence() < ackedSequenceAtOpen
                 || hello.lastSentSequence() < receivedSequenceAtOpen) {
@@ -208,6 +211,10 @@ public final class Handshake {
                     "its data directory is an old copy. Start it with the newest one.");
         }
         return true;
+    }
+
+    private String remedyFor(Peer lostServer) {
+        return Rebuilding.remedy(host.setup(), lostServer.name);
     }
 
     private boolean rejectForDataLoss(String reason) {
