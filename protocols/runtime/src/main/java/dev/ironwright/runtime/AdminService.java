@@ -8,10 +8,10 @@ import dev.ironwright.runtime.internal.host.Snapshots;
 import dev.ironwright.runtime.internal.host.UpgradeCheck;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.runtime.internal.net.Administrators;
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
-import dev.ironwright.runtime.internal.net.PeerRejectedException;
-import dev.ironwright.runtime.internal.net.Tls;
+import dev.ironwright.runtime.internal.session.RequestFailure;
 import dev.ironwright.runtime.internal.status.ServerEventLogger;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
@@ -62,6 +62,7 @@ final class AdminService {
     private final TcpTransport transport;
     private final HostLoop hostLoop;
     private final ServerStatus status;
+    private final Administrators administrators;
     private final ServerEventLogger events;
     private final Consumer<String> log;
     private final Map<Connection, CompletableFuture<byte[]>> imagesByConnection = new HashMap<>();
@@ -81,6 +82,7 @@ final class AdminService {
         this.hostLoop = hostLoop;
         this.status = status;
         this.log = log;
+        administrators = new Administrators(hostLoop.durableHost().setup(), configuration);
         events = new ServerEventLogger(log, counters, configuration.servers());
     }
 
@@ -97,6 +99,22 @@ final class AdminService {
             hostLoop.host().replicaView().ifPresent(events::logReplicaChanges);
         }
         return delayMillis;
+    }
+
+    /// Fails a client's request if only administrators may send it. Returns true if it did.
+    boolean rejectIfReserved(Connection connection, HostName client, byte[] frame) {
+        if (!administrators.forbid(connection, frame)) {
+            return false;
+        }
+        log.accept("rejected a membership change from a client that is not an administrator");
+        transport.send(
+                client,
+                RequestFailure.encode(
+                        frame,
+                        "only administrators may change the members; use a server's certificate, or"
+                                + " one named in tls.administrators"));
+        transport.flush();
+        return true;
     }
 
     void onClientResponse(byte[] frame) {
@@ -161,11 +179,10 @@ final class AdminService {
     }
 
     private void pauseHost(Connection connection, ByteReader in) throws IOException {
-        if (configuration.servers().stream()
-                .noneMatch(server -> hasServerCertificate(connection, server))) {
+        if (!administrators.include(connection)) {
             throw new IOException(
                     "a client certificate does not permit this. Use a server's configuration"
-                            + " file.");
+                            + " file, or a certificate named in tls.administrators.");
         }
         if (pausingConnection != null) {
             throw new IOException("another backup or replacement is in progress. Try again.");
@@ -186,15 +203,6 @@ final class AdminService {
         }
         pausingConnection = connection;
         pauseStartNanos = System.nanoTime();
-    }
-
-    private static boolean hasServerCertificate(Connection connection, HostName server) {
-        try {
-            Tls.checkCertificateName(connection.channel(), server);
-            return true;
-        } catch (PeerRejectedException _) {
-            return false;
-        }
     }
 
     private void captureState(Connection connection, ByteReader in) throws IOException {

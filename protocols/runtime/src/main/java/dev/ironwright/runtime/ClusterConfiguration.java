@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// A cluster's addresses, parameters and storage settings. Servers and clients read the same
@@ -39,6 +40,7 @@ import java.util.TreeMap;
 /// @param redis the first server's Redis port; the others use consecutive ports
 /// @param healthAddress a further address on which the status port serves health and metrics
 /// @param timers the durations that replace the defaults of [HostCode#timers], by action
+/// @param access the restrictions on clients and the status page
 public record ClusterConfiguration(
         String protocol,
         String name,
@@ -52,12 +54,49 @@ public record ClusterConfiguration(
         Optional<Path> log,
         Optional<Integer> redis,
         Optional<InetAddress> healthAddress,
-        Map<String, Duration> timers) {
+        Map<String, Duration> timers,
+        Access access) {
 
     public ClusterConfiguration {
         hosts = Collections.unmodifiableMap(new LinkedHashMap<>(hosts));
         parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
         timers = Map.copyOf(timers);
+        if (access.reservesMembership() && tls.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "administrators are identified by their certificates; configure TLS");
+        }
+    }
+
+    /// Creates a configuration with [Access#UNRESTRICTED].
+    public ClusterConfiguration(
+            String protocol,
+            String name,
+            Map<HostName, InetSocketAddress> hosts,
+            Map<String, String> parameters,
+            Optional<Path> data,
+            Optional<Certificates> tls,
+            boolean open,
+            boolean udp,
+            Optional<Integer> status,
+            Optional<Path> log,
+            Optional<Integer> redis,
+            Optional<InetAddress> healthAddress,
+            Map<String, Duration> timers) {
+        this(
+                protocol,
+                name,
+                hosts,
+                parameters,
+                data,
+                tls,
+                open,
+                udp,
+                status,
+                log,
+                redis,
+                healthAddress,
+                timers,
+                Access.UNRESTRICTED);
     }
 
     /// Creates a configuration with default timers, whose status port is on loopback only.
@@ -121,6 +160,22 @@ public record ClusterConfiguration(
     /// @param key its private key
     /// @param authorities the trusted CA certificates
     public record Certificates(Path certificate, Path key, Path authorities) {}
+
+    /// The restrictions on clients and the status page.
+    ///
+    /// @param reservesMembership whether only administrators may change the members; requires TLS
+    /// @param administrators the certificate names of administrators, in addition to the servers'
+    /// @param hidesValues whether the status omits the host's state
+    public record Access(
+            boolean reservesMembership, Set<String> administrators, boolean hidesValues) {
+
+        /// Any client may change the members, and the status includes the state.
+        public static final Access UNRESTRICTED = new Access(false, Set.of(), false);
+
+        public Access {
+            administrators = Set.copyOf(administrators);
+        }
+    }
 
     /// The names of all servers, in order.
     public List<HostName> servers() {

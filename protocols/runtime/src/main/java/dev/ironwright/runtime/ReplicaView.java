@@ -16,6 +16,24 @@ public interface ReplicaView {
         return List.of();
     }
 
+    /// Returns whether a client's encoded message asks to change the [#members]. The result does
+    /// not depend on the host's state.
+    ///
+    /// @throws UnsupportedOperationException if such messages cannot be recognized
+    default boolean isMembershipChange(byte[] message) {
+        if (members().isEmpty()) {
+            return false;
+        }
+        throw new UnsupportedOperationException(
+                "the model's membership changes cannot be recognized");
+    }
+
+    /// Returns whether a lenient model could parse the text as `add INDEX` or `remove INDEX`.
+    /// For internal use; this member is not public API.
+    static boolean isMembershipText(String request) {
+        return MembershipText.matches(request);
+    }
+
     /// Returns the number of log entries that the host has applied, if its model reports that.
     default OptionalLong appliedIndex() {
         return OptionalLong.empty();

@@ -59,6 +59,14 @@ public final class RunningServer implements AutoCloseable {
                         hostLoop,
                         resources.counters,
                         resources.warningSink);
+        var adminService =
+                new AdminService(
+                        configuration,
+                        transport,
+                        hostLoop,
+                        status,
+                        resources.counters,
+                        resources.warningSink);
         stepLog = openStepLog(setup, configuration);
         statusPage = openStatusPage(setup, configuration);
         try {
@@ -77,14 +85,6 @@ public final class RunningServer implements AutoCloseable {
             throw e;
         }
         redisListener.ifPresent(status::include);
-        var adminService =
-                new AdminService(
-                        configuration,
-                        transport,
-                        hostLoop,
-                        status,
-                        resources.counters,
-                        resources.warningSink);
         transport.attachAdminService(adminService);
         transport.start(
                 configuration,

@@ -63,7 +63,9 @@ final class ServerStatus {
                                 peerLink.peer().name, peerLink.peer().outbox.totalBytes()));
         status.put("queuedBytes", queuedBytesByPeer);
         status.put("process", ProcessUse.now());
-        status.put("state", hostLoop.host().fields());
+        status.put(
+                "state",
+                configuration.access().hidesValues() ? Map.of() : hostLoop.host().fields());
         var network = transport.status();
         redisListener.ifPresent(it -> network.put("redisConnections", it.connectionCount()));
         status.put("network", network);

@@ -345,10 +345,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
                 }
                 return;
             }
-            if (!isClient(sender) || replyBacklog.admitsRequest(connection)) {
+            if (!isClient(sender)) {
                 deliverFrame(sender, frame);
-            } else {
+            } else if (!replyBacklog.admitsRequest(connection)) {
                 lostFrameCount++;
+            } else if (service == null || !service.rejectIfReserved(connection, sender, frame)) {
+                deliverFrame(sender, frame);
             }
         }
 

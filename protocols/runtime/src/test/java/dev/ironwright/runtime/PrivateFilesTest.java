@@ -35,7 +35,7 @@ class PrivateFilesTest {
         try (var cluster =
                         new LocalCluster(
                                 code,
-                                1,
+                                2,
                                 Optional.of(folder.resolve("data")),
                                 _ -> Optional.empty());
                 var client = Client.connect(code, cluster.configuration())) {

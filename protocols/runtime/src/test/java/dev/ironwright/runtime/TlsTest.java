@@ -12,6 +12,7 @@ import dev.ironwright.runtime.ClusterConfiguration.Certificates;
 import dev.ironwright.runtime.internal.redis.RedisListener;
 import dev.ironwright.runtime.internal.status.ServerLog;
 import dev.ironwright.testing.Seeds;
+import dev.ironwright.testing.TestCertificates;
 
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -49,11 +50,15 @@ final class TlsTest {
         trustedCertificates =
                 Map.of(
                         "replica0",
-                        authority.sign("replica0"),
+                        certificates(authority.sign("replica0")),
                         "replica1",
-                        authority.sign("replica1"));
-        client = Optional.of(authority.sign("somebody"));
-        untrustedCertificate = Optional.of(authority.selfSign("stranger"));
+                        certificates(authority.sign("replica1")));
+        client = Optional.of(certificates(authority.sign("somebody")));
+        untrustedCertificate = Optional.of(certificates(authority.selfSign("stranger")));
+    }
+
+    private static Certificates certificates(TestCertificates.PemFiles files) {
+        return new Certificates(files.certificate(), files.key(), files.authorities());
     }
 
     private static LocalCluster cluster() throws IOException {
@@ -212,7 +217,7 @@ final class TlsTest {
                                     TIMEOUT)) {
                 assertEquals(
                         "replica0: a client certificate does not permit this. Use a server's"
-                                + " configuration file.",
+                            + " configuration file, or a certificate named in tls.administrators.",
                         assertThrows(
                                         IOException.class,
                                         () -> outsider.captureServerImages(Map.of()))

@@ -26,6 +26,19 @@ final class ClusterConfigFile {
         lines.add("");
         lines.add("# The first server's port for its status page, /health and /metrics.");
         lines.add("# status = 7500");
+        lines.add("");
+        lines.add(
+                "# Mutual TLS. Each server needs a certificate with its name, and so its own copy"
+                        + " of this file.");
+        lines.add("# tls.certificate = %s.pem".formatted(firstServerName(instance)));
+        lines.add("# tls.key = %s.key".formatted(firstServerName(instance)));
+        lines.add("# tls.authorities = authority.pem");
+        lines.add("");
+        lines.add(
+                "# With TLS, only these certificates may administer the cluster, and the status"
+                        + " omits stored values.");
+        lines.add("tls.administrators = servers");
+        lines.add("status.values = hide-with-tls");
         for (var timer : TimersText.timersOf(instance)) {
             lines.add("");
             lines.add(

@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.parts;
 
+import dev.ironwright.protocols.Clients;
 import dev.ironwright.protocols.Replicated;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
 
@@ -67,6 +68,21 @@ final class ReplicaViewText {
                 }
             """;
 
+    /// The code digest omits this method, provided that it has no lambda and uses no new class.
+    private static final String MEMBERSHIP_CHANGE_METHOD_TEMPLATE =
+            """
+
+                @Override
+                public boolean isMembershipChange(byte[] message) {
+                    try {
+                        var decoded = @Codec@.decode(message);
+                        return @condition@;
+                    } catch (@Malformed@ _) {
+                        return false;
+                    }
+                }
+            """;
+
     private static final String APPLIED_INDEX_METHOD_TEMPLATE =
             """
 
@@ -105,6 +121,44 @@ final class ReplicaViewText {
                 .collect(Collectors.joining());
     }
 
+    /// Returns the method that recognizes `add INDEX` and `remove INDEX`, if the model's requests
+    /// can express them.
+    private static String membershipChangeCode(HostAdapterFile adapterFile) {
+        var condition =
+                adapterFile
+                        .instance()
+                        .setup()
+                        .clients()
+                        .map(clients -> membershipCondition(adapterFile, clients))
+                        .orElse(
+                                adapterFile.instance().setup().programs().isPresent()
+                                        ? ""
+                                        : "false");
+        return condition.isEmpty()
+                ? ""
+                : MEMBERSHIP_CHANGE_METHOD_TEMPLATE
+                        .replace("@Codec@", CodecFile.className(adapterFile.layout()))
+                        .replace(
+                                "@Malformed@",
+                                adapterFile.typeNames().runtime("MalformedMessageException"))
+                        .replace("@condition@", condition);
+    }
+
+    private static String membershipCondition(HostAdapterFile adapterFile, Clients clients) {
+        var names = adapterFile.codecExpressions();
+        if (new ClientMessages(clients).isText()) {
+            return "decoded instanceof %s request && @runtime@ReplicaView.isMembershipText(request.%s())"
+                    .formatted(
+                            names.shortClassName(clients.request()),
+                            ClientCodecText.contentComponent(clients.request()).getName());
+        }
+        return adapterFile.messageTypes().concreteTypes().stream()
+                .filter(clients.request()::isAssignableFrom)
+                .filter(type -> type.getSimpleName().matches("(?i)add|remove"))
+                .map(type -> "decoded instanceof " + names.shortClassName(type))
+                .collect(Collectors.joining(" || "));
+    }
+
     static Optional<String> membersCodeFor(HostAdapterFile adapterFile) {
         var replicatedAnnotation =
                 adapterFile.instance().model().type().getAnnotation(Replicated.class);
@@ -138,7 +192,10 @@ final class ReplicaViewText {
                                 canRebuild ? REBUILD_METHOD_TEMPLATE : NO_REBUILD_TEMPLATE)
                         .replace(
                                 "@members@",
-                                methodNames.contains("members") ? MEMBERS_METHOD_TEMPLATE : "")
+                                methodNames.contains("members")
+                                        ? MEMBERS_METHOD_TEMPLATE
+                                                + membershipChangeCode(adapterFile)
+                                        : "")
                         .replace(
                                 "@health@",
                                 healthMethodsCode(replicationRulesClass, role.state().type()))

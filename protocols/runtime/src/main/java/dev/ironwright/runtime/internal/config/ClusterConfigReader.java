@@ -3,6 +3,7 @@ package dev.ironwright.runtime.internal.config;
 import dev.ironwright.runtime.ActionTimer;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.ClusterConfiguration;
+import dev.ironwright.runtime.ClusterConfiguration.Access;
 import dev.ironwright.runtime.ClusterConfiguration.Certificates;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
@@ -13,8 +14,10 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -33,6 +36,8 @@ public final class ClusterConfigReader {
                     "open",
                     "redis",
                     "status",
+                    "status.values",
+                    "tls.administrators",
                     "tls.certificate",
                     "tls.key",
                     "tls.authorities",
@@ -87,7 +92,39 @@ public final class ClusterConfigReader {
                 file.readPath("log"),
                 readRedisPort(),
                 readHealthAddress(),
-                timers);
+                timers,
+                readAccess(certificates.isPresent()));
+    }
+
+    private Access readAccess(boolean usesTls) throws BadConfigurationException {
+        var administrators = file.entry("tls.administrators");
+        var names = new HashSet<String>();
+        if (administrators.isPresent()) {
+            for (var name : administrators.get().value().split(",", -1)) {
+                if (name.isBlank() || name.contains("#")) {
+                    throw file.error(
+                            administrators.get().lineNumber(),
+                            "expected servers, or certificate names separated by commas, but found "
+                                    + administrators.get().value());
+                }
+                names.add(name.strip());
+            }
+            names.remove("servers");
+        }
+        var values = file.entry("status.values").orElse(new Entry("show", 0));
+        boolean hidesValues =
+                switch (values.value().toLowerCase(Locale.ROOT)) {
+                    case "show" -> false;
+                    case "hide" -> true;
+                    case "hide-with-tls" -> usesTls;
+                    default ->
+                            throw file.error(
+                                    values.lineNumber(),
+                                    "expected show, hide or hide-with-tls, but found status.values"
+                                            + " = "
+                                            + values.value());
+                };
+        return new Access(usesTls && administrators.isPresent(), names, hidesValues);
     }
 
     private void readEntry(String key, Entry entry) throws BadConfigurationException {

@@ -29,7 +29,7 @@ public final class Rebuilding {
         }
         if (!code.toleratesDuplicates()) {
             // Each server then stores sessions to detect duplicates, and no other server has them.
-            reasons.add("the model's clients lack handlingRetries");
+            reasons.add("the model's setup lacks handlingRetries");
         }
         return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", reasons));
     }

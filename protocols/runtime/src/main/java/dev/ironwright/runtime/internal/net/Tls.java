@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -132,6 +133,21 @@ public final class Tls {
         } catch (SSLPeerUnverifiedException e) {
             throw new PeerRejectedException(
                     CloseReason.CERTIFICATE, "the peer presented no TLS certificate", e);
+        }
+    }
+
+    /// Returns whether the other side has presented a certificate with one of the names.
+    static boolean isCertifiedAsAny(Channel channel, Set<String> names) {
+        var sslHandler = channel.pipeline().get(SslHandler.class);
+        if (sslHandler == null) {
+            return false;
+        }
+        try {
+            var certificates = sslHandler.engine().getSession().getPeerCertificates();
+            return certifiedNames((X509Certificate) certificates[0]).stream()
+                    .anyMatch(names::contains);
+        } catch (SSLPeerUnverifiedException | PeerRejectedException _) {
+            return false;
         }
     }
 

@@ -1,8 +1,6 @@
-package dev.ironwright.runtime;
+package dev.ironwright.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import dev.ironwright.runtime.ClusterConfiguration.Certificates;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,34 +13,37 @@ import java.util.Base64;
 import java.util.List;
 
 /// Creates a test CA and signed certificates with the JDK's keytool.
-final class TestCertificates {
+public final class TestCertificates {
+
+    /// The PEM files of one certificate.
+    public record PemFiles(Path certificate, Path key, Path authorities) {}
 
     private static final String AUTHORITY = "authority";
     private static final String PASSWORD = "changeit";
 
     private final Path folder;
 
-    TestCertificates(Path folder) throws IOException, InterruptedException {
+    public TestCertificates(Path folder) throws IOException, InterruptedException {
         this.folder = folder;
         generate(AUTHORITY, "-ext", "bc:c");
     }
 
     /// Creates a certificate with this common name, signed by the test CA.
-    Certificates sign(String name) throws Exception {
+    public PemFiles sign(String name) throws Exception {
         generate(name, "-signer", AUTHORITY);
         return files(name);
     }
 
     /// Creates a self-signed certificate.
-    Certificates selfSign(String name) throws Exception {
+    public PemFiles selfSign(String name) throws Exception {
         generate(name);
         return files(name);
     }
 
-    private Certificates files(String name) throws IOException, GeneralSecurityException {
+    private PemFiles files(String name) throws IOException, GeneralSecurityException {
         var store = KeyStore.getInstance(store().toFile(), PASSWORD.toCharArray());
         var key = store.getKey(name, PASSWORD.toCharArray()).getEncoded();
-        return new Certificates(
+        return new PemFiles(
                 pem(name + ".pem", "CERTIFICATE", store.getCertificate(name).getEncoded()),
                 pem(name + ".key", "PRIVATE KEY", key),
                 pem("authority.pem", "CERTIFICATE", store.getCertificate(AUTHORITY).getEncoded()));
