@@ -9,7 +9,6 @@ import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.generator.parts.Readme;
-import dev.ironwright.runtime.simulation.TrialRun;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +71,7 @@ record TrialReport(ServerTrial trial, Setup setup, boolean isViolated) {
         return trial.result().map(this::summary).orElse("skipped");
     }
 
-    private String summary(TrialRun.Result result) {
+    private String summary(ServerTrial.Result result) {
         var requests = trial.plan().requests();
         return "%s took %s in %s simulated ms%s%s"
                 .formatted(

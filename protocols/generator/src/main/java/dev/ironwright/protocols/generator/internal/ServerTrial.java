@@ -28,10 +28,17 @@ import java.util.Optional;
 /// @param timers a description of each timer
 /// @param result the outcome of the simulation, unless it was skipped
 public record ServerTrial(
-        List<String> timers,
-        List<String> warnings,
-        TrialPlan plan,
-        Optional<TrialRun.Result> result) {
+        List<String> timers, List<String> warnings, TrialPlan plan, Optional<Result> result) {
+
+    /// A [TrialRun.Result], for modules that do not depend on the runtime.
+    public record Result(
+            long millis, long steps, int answered, boolean reachedLimit, Optional<String> failure) {
+
+        private static Result of(TrialRun.Result run) {
+            return new Result(
+                    run.millis(), run.steps(), run.answered(), run.reachedLimit(), run.failure());
+        }
+    }
 
     /// Loads and tries the servers of a project, which must have servers and compile.
     ///
@@ -71,7 +78,9 @@ public record ServerTrial(
                 describeTimers(code),
                 warnings,
                 new TrialPlan(plan.servers(), plan.parameters(), requests),
-                Optional.of(TrialRun.run(code, plan.servers(), plan.parameters(), requests)));
+                Optional.of(
+                        Result.of(
+                                TrialRun.run(code, plan.servers(), plan.parameters(), requests))));
     }
 
     /// Returns false, and adds a warning, if a client session rejects the request.
@@ -91,7 +100,7 @@ public record ServerTrial(
 
     /// Returns why a server stopped, or what an action threw.
     public Optional<String> failure() {
-        return result.flatMap(TrialRun.Result::failure);
+        return result.flatMap(Result::failure);
     }
 
     /// Returns the first request that the simulated client got no response to.

@@ -187,7 +187,7 @@ record ServerGuide(
         %3$sWhile the servers run, try [the example program](%4$s):
 
         ```
-        java -cp %5$s %6$s %7$s
+        java --enable-native-access=ALL-UNNAMED -cp %5$s %6$s %7$s
         ```\
         """
                 .formatted(
