@@ -262,7 +262,7 @@ class ServerRecoveryTest {
                 model(
                         LEDGER.replace(
                                 "var last =",
-                                "if (self.top().height() > 0) throw new AssertionError(); var last"
+                                "if (self.top().height() > 0) throw new InternalError(); var last"
                                         + " ="));
         try (var cluster = new SteppedCluster(folder, code, 1)) {
             cluster.start(code, Map.of());
