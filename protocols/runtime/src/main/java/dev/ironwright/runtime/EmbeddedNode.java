@@ -39,7 +39,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     private final RunningServer server;
     private final Latest<Optional<Copy>> states = new Latest<>(Optional.empty());
     private final Latest<Leadership> leaderships = new Latest<>(new Leadership(false, 0));
-    private final Set<CompletableFuture<?>> unfinished = ConcurrentHashMap.newKeySet();
+    private final Set<Call> unfinished = ConcurrentHashMap.newKeySet();
     private volatile boolean isStopped;
     private boolean isClosed;
 
@@ -66,9 +66,25 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         void close();
     }
 
-    private record Call(
-            @SuppressWarnings("ArrayRecordComponent") byte[] action,
-            CompletableFuture<Optional<String>> result) {}
+    /// A call of an action, or the start of the node. Its result completes on another thread.
+    private final class Call {
+        private final byte[] action;
+        private final CompletableFuture<Optional<String>> result = new CompletableFuture<>();
+
+        Call(byte[] action) {
+            this.action = action;
+        }
+
+        void finish(Optional<String> skipReason) {
+            unfinished.remove(this);
+            COMPLETER.execute(() -> result.complete(skipReason));
+        }
+
+        void fail(RuntimeException cause) {
+            unfinished.remove(this);
+            COMPLETER.execute(() -> result.completeExceptionally(cause));
+        }
+    }
 
     private EmbeddedNode(
             View<S> view, ClusterConfiguration configuration, HostName self, Consumer<String> lines)
@@ -109,14 +125,14 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     }
 
     private CompletableFuture<Optional<String>> attach() {
-        var started = newResult();
+        var started = newCall(new byte[0]);
         var _ = server.failure().thenAccept(this::onFailure);
         server.execute((loop, health) -> {
             capture(loop);
-            loop.whenDurable(() -> finish(started, Optional.empty()));
+            loop.whenDurable(() -> started.finish(Optional.empty()));
             loop.attach(isPaused -> onTurn(loop, health, isPaused));
         });
-        return started;
+        return started.result;
     }
 
     private void onFailure(Throwable cause) {
@@ -155,7 +171,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     /// includes it. It fails with [RequestFailedException] if the action threw, and with
     /// `IllegalStateException` if the node stops first, in which case the outcome is unknown.
     public CompletableFuture<Optional<String>> call(byte[] action) {
-        var call = new Call(action, newResult());
+        var call = newCall(action);
         try {
             server.execute((_, _) -> calls.add(call));
         } catch (RejectedExecutionException _) {
@@ -167,10 +183,10 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         return call.result;
     }
 
-    private CompletableFuture<Optional<String>> newResult() {
-        var result = new CompletableFuture<Optional<String>>();
-        unfinished.add(result);
-        return result;
+    private Call newCall(byte[] action) {
+        var call = new Call(action);
+        unfinished.add(call);
+        return call;
     }
 
     private boolean onTurn(HostLoop loop, HealthMonitor health, boolean isPaused) {
@@ -198,9 +214,9 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     private Runnable execute(Call call, HostLoop loop) {
         try {
             var skipReason = loop.durableHost().call(call.action);
-            return () -> finish(call.result, skipReason);
+            return () -> call.finish(skipReason);
         } catch (RequestFailedException e) {
-            return () -> fail(call.result, e);
+            return () -> call.fail(e);
         }
     }
 
@@ -222,16 +238,6 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
             durableLeadership = leadership;
             states.set(Optional.of(copy));
         });
-    }
-
-    private <T> void finish(CompletableFuture<T> result, T value) {
-        unfinished.remove(result);
-        COMPLETER.execute(() -> result.complete(value));
-    }
-
-    private void fail(CompletableFuture<?> result, RuntimeException cause) {
-        unfinished.remove(result);
-        COMPLETER.execute(() -> result.completeExceptionally(cause));
     }
 
     /// A state for the application. It is decoded again, because some of a host's collections
@@ -272,9 +278,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         isStopped = true;
         leaderships.close(it -> new Leadership(false, it.term));
         states.close(it -> it);
-        for (var result : unfinished) {
-            fail(result, new IllegalStateException(self + " has stopped"));
-        }
+        unfinished.forEach(call -> call.fail(new IllegalStateException(self + " has stopped")));
     }
 
     /// Stops the node and writes a snapshot. It does not wait for listeners.

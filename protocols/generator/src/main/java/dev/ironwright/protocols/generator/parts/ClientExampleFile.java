@@ -23,27 +23,6 @@ record ClientExampleFile(ProjectLayout layout, Setup setup) {
                     List.class, "java.util.List.of()",
                     Optional.class, "java.util.Optional.empty()");
 
-    private static final String TEMPLATE =
-            """
-            package %1$s;
-
-            import java.nio.file.Path;
-
-            /// Sends each argument as a request to the cluster of `cluster.conf`, and prints the responses.
-            public final class %2$s {
-
-                private %2$s() {}
-
-                public static void main(java.lang.String[] requests) throws java.lang.Exception {
-                    try (var client = %3$s.connect(Path.of("cluster.conf"))) {
-                        for (var request : requests) {
-                            java.lang.IO.println(client.ask(request));
-                        }
-            %4$s        }
-                }
-            }
-            """;
-
     private static final String TYPED_CALL =
             """
                         if (requests.length == 0) {
@@ -68,11 +47,30 @@ record ClientExampleFile(ProjectLayout layout, Setup setup) {
     /// Returns the file without its header comment.
     String text() {
         var text =
-                TEMPLATE.formatted(
-                        layout.basePackage(),
-                        className(),
-                        ClientFile.className(layout),
-                        typedCall().map(TYPED_CALL::formatted).orElse(""));
+                """
+                package %1$s;
+
+                import java.nio.file.Path;
+
+                /// Sends each argument as a request to the cluster of `cluster.conf`, and prints the responses.
+                public final class %2$s {
+
+                    private %2$s() {}
+
+                    public static void main(java.lang.String[] requests) throws java.lang.Exception {
+                        try (var client = %3$s.connect(Path.of("cluster.conf"))) {
+                            for (var request : requests) {
+                                java.lang.IO.println(client.ask(request));
+                            }
+                %4$s        }
+                    }
+                }
+                """
+                        .formatted(
+                                layout.basePackage(),
+                                className(),
+                                ClientFile.className(layout),
+                                typedCall().map(TYPED_CALL::formatted).orElse(""));
         for (var name : List.of("String", "Exception", "IO")) {
             if (!layout.modelSource().isTopLevelName(name)) {
                 text = text.replace("java.lang." + name, name);

@@ -110,25 +110,6 @@ record NodeFile(HostAdapterFile adapter) {
             }
             """;
 
-    private static final String TERM_TEMPLATE =
-            """
-            private static long termOf(@Host@ host) {
-                var saved = (({Adapter}) host).saved();
-                return %s.term(new %s({saved}));
-            }
-            """;
-
-    private static final String ACTION_TEMPLATE =
-            """
-            /// Tries the action `%s`.
-            ///
-            /// The result completes once the step is durable, or gives the reason why the action is
-            /// disabled. It fails if the action throws or the node stops.
-            public @CompletableFuture@<@Step@> %s(%s) {
-                return call(%s.%s(%s));
-            }
-            """;
-
     private static final String CALL_METHOD =
             """
             private @CompletableFuture@<@Step@> call(byte[] action) {
@@ -234,18 +215,34 @@ record NodeFile(HostAdapterFile adapter) {
 
     private String termMethod(Class<?> rules) {
         // The nested record Leadership may hide the class's simple name.
-        return TERM_TEMPLATE.formatted(
-                layout().qualifiedName(rules).orElseThrow(), adapter.typeNames().state(role()));
+        return """
+        private static long termOf(@Host@ host) {
+            var saved = (({Adapter}) host).saved();
+            return %s.term(new %s({saved}));
+        }
+        """
+                .formatted(
+                        layout().qualifiedName(rules).orElseThrow(),
+                        adapter.typeNames().state(role()));
     }
 
     private String actionMethod(ApplicationAction action) {
         var arguments = action.arguments().stream().map(ApplicationAction::variable).toList();
-        return ACTION_TEMPLATE.formatted(
-                action.type().name(),
-                methodName(action),
-                action.parameterList(adapter.codecExpressions()),
-                CodecFile.className(layout()),
-                action.encoderName(),
-                String.join(", ", arguments));
+        return """
+        /// Tries the action `%s`.
+        ///
+        /// The result completes once the step is durable, or gives the reason why the action is
+        /// disabled. It fails if the action throws or the node stops.
+        public @CompletableFuture@<@Step@> %s(%s) {
+            return call(%s.%s(%s));
+        }
+        """
+                .formatted(
+                        action.type().name(),
+                        methodName(action),
+                        action.parameterList(adapter.codecExpressions()),
+                        CodecFile.className(layout()),
+                        action.encoderName(),
+                        String.join(", ", arguments));
     }
 }

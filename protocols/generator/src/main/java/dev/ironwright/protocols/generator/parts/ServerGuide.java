@@ -1,6 +1,5 @@
 package dev.ironwright.protocols.generator.parts;
 
-import dev.ironwright.protocols.Fault;
 import dev.ironwright.protocols.KeyValueService;
 import dev.ironwright.protocols.Replicated;
 import dev.ironwright.protocols.model.ActionType;
@@ -28,32 +27,13 @@ record ServerGuide(
             Its servers only run the model's own scenario. Do not deploy them as a service.\
             """;
 
-    private static final String SECURITY =
-            """
-            ## Security
-
-            As exported, the servers listen on loopback, without authentication or encryption. Any other
-            address requires TLS, or `open = true` on a network that you trust. For TLS, give each server%s
-            its own copy of `cluster.conf`, with three PEM files:
-
-            ```
-            tls.certificate = %2$s.pem
-            tls.key = %2$s.key
-            tls.authorities = authority.pem
-            ```
-
-            Both ends of a connection need a certificate from one of the authorities. A server's certificate
-            must have its name, such as `%2$s`, as the common name or a DNS name.\
-            """;
-
     /// Returns the sections, in Markdown.
     String text() {
         var blocks = new ArrayList<String>();
         blocks.add(runningSection());
         var faults =
                 instance.model().actions().stream()
-                        .filter(it -> it.record().isAnnotationPresent(Fault.class))
-                        .filter(instance.model()::isOfSearch)
+                        .filter(TimersText::isFault)
                         .map(ActionType::name)
                         .toList();
         if (!faults.isEmpty()) {
@@ -63,8 +43,30 @@ record ServerGuide(
             blocks.add(clientSection());
         }
         blocks.add(nodeSection());
-        blocks.add(SECURITY.formatted(servesClients() ? " and client" : "", firstServer()));
+        blocks.add(securitySection());
         return String.join("\n\n", blocks);
+    }
+
+    private String securitySection() {
+        return """
+        ## Security
+
+        As exported, the servers listen on loopback, without authentication or encryption. Any other
+        address requires TLS, or `open = true` on a network that you trust. For TLS, give each server%s
+        its own copy of `cluster.conf`, with three PEM files:
+
+        ```
+        tls.certificate = %2$s.pem
+        tls.key = %2$s.key
+        tls.authorities = authority.pem
+        ```
+
+        Both ends of a connection need a certificate from one of the authorities. A server's certificate
+        must have its name, such as `%2$s`, as the common name or a DNS name. With TLS, the other settings
+        in `cluster.conf` let only servers' certificates administer the cluster, and keep stored values off
+        the status page.\
+        """
+                .formatted(servesClients() ? " and client" : "", firstServer());
     }
 
     /// Returns the notice for servers that have no use outside the model, or an empty string.

@@ -39,7 +39,7 @@ final class TimersText {
                         !model.isOfSearch(action) && !instance.setup().isOutside(action.state()));
     }
 
-    private static boolean isFault(ActionType action) {
+    static boolean isFault(ActionType action) {
         var fault = action.record().getAnnotation(Fault.class);
         return fault != null && fault.value();
     }

@@ -2,6 +2,8 @@ package dev.ironwright.runtime.internal.session;
 
 import com.google.gson.JsonParseException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -51,7 +53,7 @@ public final class RequestText {
                                 new IllegalArgumentException(
                                         "the request is not valid; write one of: " + usage(types)));
         var components = type.getRecordComponents();
-        var values = new Object[components.length];
+        @Nullable Object[] values = new Object[components.length];
         for (int i = 1; i < values.length; i++) {
             try {
                 values[i] = JsonValues.parse(words.get(i), components[i].getGenericType());
@@ -112,7 +114,7 @@ public final class RequestText {
                 request.getClass(), number, components.map(it -> valueOf(it, request)).toArray());
     }
 
-    private static Record construct(Class<?> type, long number, Object[] values) {
+    private static Record construct(Class<?> type, long number, @Nullable Object[] values) {
         var types =
                 Stream.of(type.getRecordComponents())
                         .map(RecordComponent::getType)
