@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 ///
 /// The named class declares these static methods, where `S` is the state of that role:
 ///
-/// - `boolean isLeader(S state)`
+/// - `boolean isLeader(S state)`, or `boolean isLeader(S state, Local at)`
 /// - `Optional<S> rebuild(S initial, Map<HostId, S> survivors, Local at)` returns the state of a
 ///   replacement, or empty if none is safe. The survivors' states are from one moment, after which
 ///   they receive nothing that the lost server sent. Without this method, no member can be

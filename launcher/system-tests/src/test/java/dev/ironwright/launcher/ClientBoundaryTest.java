@@ -250,6 +250,26 @@ class ClientBoundaryTest {
     }
 
     @Test
+    void reportEndsWithTheReasonWhyClientsHaveNoServer() throws IOException {
+        var source =
+                BankCluster.source()
+                        .replace("Total(int id, int total)", "Total(int total, int id)");
+        var file = Files.writeString(folder.resolve("Bank.java"), source);
+        var export = Run.of("generate", file.toString(), "--out", folder + "/project");
+        var report = export.out().replaceAll("\\s+", " ").strip();
+        assertTrue(report.endsWith("the request number, under one name."), report);
+    }
+
+    @Test
+    void unansweredRequestNamesTheActionsWithoutATrigger() throws IOException {
+        var source = BankCluster.source().replace("new Total(in.message().id(),", "new Total(0,");
+        var file = Files.writeString(folder.resolve("Bank.java"), source);
+        var export = Run.of("generate", file.toString(), "--out", folder + "/project");
+        var report = export.out().replaceAll("\\s+", " ");
+        assertTrue(report.contains("whenever they are enabled: Apply, Promote."), report);
+    }
+
+    @Test
     void modelWithTypedClientsIsExportedAsProved() throws IOException {
         var source =
                 """

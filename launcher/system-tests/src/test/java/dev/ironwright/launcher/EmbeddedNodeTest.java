@@ -224,6 +224,18 @@ class EmbeddedNodeTest {
     }
 
     @Test
+    void nullArgumentIsNamed() throws Exception {
+        var node = startAlone();
+        var client = open("BankClient", "connect", folder.resolve("cluster.conf"));
+        var call =
+                assertThrows(IllegalStateException.class, () -> invoke(node, "deposit", 1, null));
+        assertEquals("java.lang.NullPointerException: note", call.getMessage());
+        var request =
+                assertThrows(IllegalStateException.class, () -> invoke(client, "echo", "a", null));
+        assertEquals("java.lang.NullPointerException: numbers", request.getMessage());
+    }
+
+    @Test
     void unknownHostIsRejected() throws IOException {
         var config = BankCluster.writeConfiguration(folder, 1);
         var error = assertThrows(IllegalStateException.class, () -> start(config, "node7"));

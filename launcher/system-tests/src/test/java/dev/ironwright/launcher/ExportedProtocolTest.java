@@ -246,6 +246,8 @@ class ExportedProtocolTest {
                 cluster.startWithout(Integer.parseInt(view) % 3, code, Map.of());
                 assertEquals("" + position, cluster.ask("next"));
                 assertFalse(cluster.field("view").contains(view));
+                int primary = Integer.parseInt(cluster.field("view").getFirst()) % 3;
+                assertEquals("[replica" + primary + "]", cluster.leaders().toString());
 
                 cluster.start(code, Map.of());
                 cluster.run(500);

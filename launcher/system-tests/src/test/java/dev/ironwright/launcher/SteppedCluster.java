@@ -170,6 +170,13 @@ final class SteppedCluster implements AutoCloseable {
         return loops.values().stream().map(loop -> loop.host().fields().get(name)).toList();
     }
 
+    /// Returns the running servers that consider themselves the leader.
+    List<HostName> leaders() {
+        return loops.keySet().stream()
+                .filter(it -> loops.get(it).host().replicaView().orElseThrow().isLeader())
+                .toList();
+    }
+
     String reports() {
         return String.join("\n", reports);
     }

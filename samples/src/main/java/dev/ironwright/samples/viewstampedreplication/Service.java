@@ -50,4 +50,19 @@ interface Service {
             return to(self).send(operation.client(), new Reply(self.view(), operation, opNumber));
         }
     }
+
+    /// Identifies the primary for health checks and embedded nodes.
+    interface Primary {
+        static boolean isLeader(Replica replica, Local at) {
+            return replica.isNormal() && replica.view() % at.role().size() == at.index();
+        }
+
+        static long term(Replica replica) {
+            return replica.view();
+        }
+
+        static long appliedIndex(Replica replica) {
+            return replica.executed();
+        }
+    }
 }

@@ -244,7 +244,9 @@ public record CodeGeneration(
                         evidenceFrom(report, document.verdictLabel(), comparisonCounts.cells());
                 var fullProject = complete(project.checked(evidence), trial);
                 writeProject(fullProject, edits, document);
-                project.missingServerNotice().ifPresent(document::addMissingServerNotice);
+                boolean hasClients = report.instance().setup().serves();
+                project.missingServerNotice()
+                        .ifPresent(notice -> document.addMissingServerNotice(notice, hasClients));
                 yield document.writtenResult(
                         comparisonCounts,
                         GenerationResult.WrittenProject.of(fullProject, outputOptions.folder));

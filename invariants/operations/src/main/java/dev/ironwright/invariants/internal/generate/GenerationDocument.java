@@ -39,6 +39,7 @@ final class GenerationDocument {
     private final Report report;
     private final HandWritten editedFiles;
     private final Optional<TitledTrace> counterexample;
+    private Optional<Sentence> missingServer = Optional.empty();
     private Optional<WrittenProject> writtenProject = Optional.empty();
     private Optional<Verification> verification = Optional.empty();
     private Optional<ServerTrial> trial = Optional.empty();
@@ -164,8 +165,13 @@ final class GenerationDocument {
                                 + " --no-simulation."));
     }
 
-    void addMissingServerNotice(String notice) {
-        out.addText(Severity.CAUTION, 1, notice);
+    /// @param hasClients whether the model declares clients, which are useless without a server
+    void addMissingServerNotice(String notice, boolean hasClients) {
+        if (hasClients) {
+            missingServer = Optional.of(Sentence.caution("Warning: ", notice));
+        } else {
+            out.addText(Severity.CAUTION, 1, notice);
+        }
     }
 
     GenerationResult writtenResult(Conformance.Counts comparisonCounts, WrittenProject project) {
@@ -213,6 +219,8 @@ final class GenerationDocument {
         // A failure or doubt stays last, where both front ends show the verdict.
         boolean isInDoubt = !verification.orElseThrow().doubts().isEmpty();
         conclusion.addAll(isViolated || isInDoubt ? 1 : 2, proofSentences());
+        missingServer.ifPresent(
+                it -> conclusion.add(isViolated || isInDoubt ? 1 : conclusion.size(), it));
         return buildResult(Status.WRITTEN, conclusion.toArray(Sentence[]::new));
     }
 

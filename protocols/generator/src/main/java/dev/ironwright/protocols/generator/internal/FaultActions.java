@@ -3,10 +3,14 @@ package dev.ironwright.protocols.generator.internal;
 import com.google.common.base.CaseFormat;
 
 import dev.ironwright.protocols.Fault;
+import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.runtime.ActionTimer;
+import dev.ironwright.runtime.HostCode;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Finds server actions whose names suggest a fault or an attacker, but which lack [Fault].
@@ -43,6 +47,24 @@ public final class FaultActions {
                                 + " action. Mark it @Fault, or @Fault(false) if it is part of the"
                                 + " protocol.")
                 .toList();
+    }
+
+    /// Returns a warning that names the actions which servers take whenever they are enabled. If a
+    /// request is not answered, one of them may be a fault with an unsuspicious name.
+    static Optional<String> spontaneousActionsWarning(Instance instance, HostCode code) {
+        var model = instance.model();
+        var timed = code.timers().stream().map(ActionTimer::action).toList();
+        return model.actions().stream()
+                .filter(it -> !model.isOfSearch(it) && !instance.setup().isOutside(it.state()))
+                .filter(it -> it.message().isEmpty() && !timed.contains(it.name()))
+                .filter(it -> !it.record().isAnnotationPresent(Fault.class))
+                .filter(it -> Trigger.of(it.record()) != Trigger.APPLICATION)
+                .map(ActionType::name)
+                .reduce((first, next) -> first + ", " + next)
+                .map(names ->
+                        "servers take these actions whenever they are enabled: "
+                                + names
+                                + ". If one of them models a fault, mark it @Fault.");
     }
 
     private static boolean suggestsFault(String actionName) {

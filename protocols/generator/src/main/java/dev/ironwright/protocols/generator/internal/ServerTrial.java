@@ -74,13 +74,15 @@ public record ServerTrial(
                 plan.requests().stream()
                         .takeWhile(it -> isSendable(it, code, plan, warnings))
                         .toList();
+        var result = TrialRun.run(code, plan.servers(), plan.parameters(), requests);
+        if (result.failure().isEmpty() && result.answered() < requests.size()) {
+            FaultActions.spontaneousActionsWarning(instance, code).ifPresent(warnings::add);
+        }
         return new ServerTrial(
                 describeTimers(code),
                 warnings,
                 new TrialPlan(plan.servers(), plan.parameters(), requests),
-                Optional.of(
-                        Result.of(
-                                TrialRun.run(code, plan.servers(), plan.parameters(), requests))));
+                Optional.of(Result.of(result)));
     }
 
     /// Returns false, and adds a warning, if a client session rejects the request.

@@ -117,6 +117,11 @@ record ClientFile(
         return METHOD_NAMES.contains(name) ? name + "Request" : name;
     }
 
+    /// Returns an expression that rejects a null argument by its name.
+    static String nonNull(String parameter) {
+        return "@Objects@.requireNonNull(%1$s, \"%1$s\")".formatted(parameter);
+    }
+
     String classCode() {
         var typedMethods =
                 setup.clients()
@@ -150,7 +155,9 @@ record ClientFile(
         for (var component : Records.components(request).stream().skip(1).toList()) {
             var type = expressions.genericTypeName(TypeToken.of(component.getGenericType()));
             parameters.add(type + " " + component.getName());
-            arguments.add(component.getName());
+            boolean needsNoCheck =
+                    component.getType().isPrimitive() || CodecTypes.isNullable(component);
+            arguments.add(needsNoCheck ? component.getName() : nonNull(component.getName()));
         }
         return REQUEST_TEMPLATE
                 .replace("{Request}", layout.shortName(request))

@@ -128,12 +128,15 @@ final class CodecTypes {
         var encoding =
                 Encodings.encodingOf(
                         recordType.resolveType(component.getGenericType()), componentPath);
-        var mayBeNull =
-                Arrays.stream(component.getAnnotatedType().getAnnotations())
-                        .anyMatch(annotation ->
-                                annotation.annotationType().getSimpleName().equals("Nullable"));
         return new EncodedComponent(
-                component.getName(), mayBeNull ? new Encoding.Nullable(encoding) : encoding);
+                component.getName(),
+                isNullable(component) ? new Encoding.Nullable(encoding) : encoding);
+    }
+
+    static boolean isNullable(RecordComponent component) {
+        return Arrays.stream(component.getAnnotatedType().getAnnotations())
+                .anyMatch(annotation ->
+                        annotation.annotationType().getSimpleName().equals("Nullable"));
     }
 
     /// Returns whether a value of this type can contain values of the same type.

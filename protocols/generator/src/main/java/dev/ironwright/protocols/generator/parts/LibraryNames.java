@@ -23,6 +23,7 @@ final class LibraryNames {
                             "java.time.Duration",
                             "java.util.List",
                             "java.util.Map",
+                            "java.util.Objects",
                             "java.util.Optional",
                             "java.util.TreeMap",
                             "java.util.TreeSet",

@@ -227,7 +227,12 @@ record NodeFile(HostAdapterFile adapter) {
     }
 
     private String actionMethod(ApplicationAction action) {
-        var arguments = action.arguments().stream().map(ApplicationAction::variable).toList();
+        var arguments = new ArrayList<String>();
+        for (var argument : action.arguments()) {
+            var variable = ApplicationAction.variable(argument);
+            boolean isPrimitive = argument.type() instanceof Class<?> type && type.isPrimitive();
+            arguments.add(isPrimitive ? variable : ClientFile.nonNull(variable));
+        }
         return """
         /// Tries the action `%s`.
         ///

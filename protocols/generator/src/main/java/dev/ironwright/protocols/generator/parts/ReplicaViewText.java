@@ -29,7 +29,7 @@ final class ReplicaViewText {
 
                 @Override
                 public boolean isLeader() {
-                    return @Rules@.isLeader(value());
+                    return @Rules@.isLeader(value()@local@);
                 }
             @members@@health@
             @rebuild@\
@@ -159,6 +159,12 @@ final class ReplicaViewText {
                 .collect(Collectors.joining(" || "));
     }
 
+    private static boolean isLeaderTakesLocal(Class<?> rulesClass) {
+        return Arrays.stream(rulesClass.getDeclaredMethods())
+                .filter(method -> method.getName().equals("isLeader"))
+                .allMatch(method -> method.getParameterCount() == 2);
+    }
+
     static Optional<String> membersCodeFor(HostAdapterFile adapterFile) {
         var replicatedAnnotation =
                 adapterFile.instance().model().type().getAnnotation(Replicated.class);
@@ -199,6 +205,7 @@ final class ReplicaViewText {
                         .replace(
                                 "@health@",
                                 healthMethodsCode(replicationRulesClass, role.state().type()))
+                        .replace("@local@", isLeaderTakesLocal(replicationRulesClass) ? ", at" : "")
                         .replace("@runtime@", "dev.ironwright.runtime.")
                         .replace("@Rules@", adapterFile.layout().shortName(replicationRulesClass))
                         .replace("@State@", adapterFile.typeNames().state(role))

@@ -51,7 +51,8 @@ public final class RequestText {
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
-                                        "the request is not valid; write one of: " + usage(types)));
+                                        "the request is not valid; write one of: %s. In a shell, quote the whole request"
+                                                .formatted(usage(types))));
         var components = type.getRecordComponents();
         @Nullable Object[] values = new Object[components.length];
         for (int i = 1; i < values.length; i++) {

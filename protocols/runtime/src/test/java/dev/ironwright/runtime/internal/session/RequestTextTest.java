@@ -49,7 +49,7 @@ class RequestTextTest {
     void errorListsTheRequestsOrNamesTheComponent() {
         assertEquals(
                 "the request is not valid; write one of: Ping, Put <key> <values> <force>,"
-                        + " Draw <shapes> <units>",
+                        + " Draw <shapes> <units>. In a shell, quote the whole request",
                 errorOf("Get k"));
         assertEquals(
                 "yes is not a valid force; write a JSON value of the type boolean",
