@@ -31,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Uses the generated classes `BankNode` and `BankClient` through reflection.
@@ -233,6 +234,40 @@ class EmbeddedNodeTest {
         var request =
                 assertThrows(IllegalStateException.class, () -> invoke(client, "echo", "a", null));
         assertEquals("java.lang.NullPointerException: numbers", request.getMessage());
+    }
+
+    @Test
+    void modelMayUseTheNamesOfTheGeneratedClassesAndTheirLibraries() throws Exception {
+        var names =
+                Map.of(
+                        "Total", "System",
+                        "Text", "Duration",
+                        "Echo", "Consumer",
+                        "Enqueue", "Close",
+                        "Copy", "Objects",
+                        "Flaw", "State",
+                        "Reply", "BankClient",
+                        "Caller", "Client",
+                        "Rules", "Leadership",
+                        "Deposit", "Start");
+        var words = Pattern.compile("\\w+");
+        var renamed =
+                BankCluster.compile(
+                        folder.resolve("classes"),
+                        source ->
+                                words.matcher(source)
+                                        .replaceAll(
+                                                it -> names.getOrDefault(it.group(), it.group())));
+        var loader = renamed.getClass().getClassLoader();
+        var config = BankCluster.writeConfiguration(folder, 1);
+        var nodeClass = loader.loadClass("bank.BankNode");
+        var clientClass = loader.loadClass("bank.BankServiceClient");
+        try (var node = (AutoCloseable) invoke(nodeClass, "start", config, "node0");
+                var client = (AutoCloseable) invoke(clientClass, "connect", config)) {
+            ((CompletableFuture<?>) invoke(node, "startStep", 4, "note")).get();
+            assertEquals(4, total(invoke(client, "add", 0)));
+            assertEquals("queued", invoke(invoke(client, "closeRequest", "1"), "text"));
+        }
     }
 
     @Test

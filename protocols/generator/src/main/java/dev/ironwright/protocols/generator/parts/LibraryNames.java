@@ -19,6 +19,8 @@ final class LibraryNames {
     static final Map<String, String> BY_SIMPLE_NAME =
             Stream.of(
                             "java.io.IOException",
+                            "java.lang.System",
+                            "java.lang.Throwable",
                             "java.nio.file.Path",
                             "java.time.Duration",
                             "java.util.List",

@@ -51,7 +51,7 @@ record NodeFile(HostAdapterFile adapter) {
 
                 /// Recovers and starts a server, such as `{role}0`. It logs to standard error.
                 public static {Class} start(@Path@ configFile, String host) throws @BadConfigurationException@, @IOException@ {
-                    return start(configFile, host, System.err::println);
+                    return start(configFile, host, @System@.err::println);
                 }
 
                 /// Recovers and starts a server. The log runs on the node's thread, and must not block.
@@ -71,7 +71,7 @@ record NodeFile(HostAdapterFile adapter) {
                 }
             {members}
                 /// Returns a future that completes with the cause if the node stops on a fatal error.
-                public @CompletableFuture@<Throwable> failure() {
+                public @CompletableFuture@<@Throwable@> failure() {
                     return node.failure();
                 }
 
