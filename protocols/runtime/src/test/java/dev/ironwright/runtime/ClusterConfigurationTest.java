@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 final class ClusterConfigurationTest {
 
@@ -38,6 +39,12 @@ final class ClusterConfigurationTest {
         var error = assertThrows(BadConfigurationException.class, () -> read(text));
         assertEquals(
                 folder.resolve("cluster.conf") + ":2: out of range: others=7", error.getMessage());
+    }
+
+    @Test
+    void administratorsMayBeSeparatedByNoBreakSpaces() throws Exception {
+        var text = "host.replica0 = 127.0.0.1:7400\nset.others = 0\ntls.administrators = a,\u00A0b";
+        assertEquals(Set.of("a", "b"), read(text).access().administrators());
     }
 
     private Path data(String value) throws Exception {

@@ -100,14 +100,15 @@ public final class ClusterConfigReader {
         var administrators = file.entry("tls.administrators");
         var names = new HashSet<String>();
         if (administrators.isPresent()) {
-            for (var name : administrators.get().value().split(",", -1)) {
-                if (name.isBlank() || name.contains("#")) {
+            for (var item : administrators.get().value().split(",", -1)) {
+                var name = ConfigurationFile.strip(item);
+                if (name.isEmpty() || name.contains("#")) {
                     throw file.error(
                             administrators.get().lineNumber(),
                             "expected servers, or certificate names separated by commas, but found "
                                     + administrators.get().value());
                 }
-                names.add(name.strip());
+                names.add(name);
             }
             names.remove("servers");
         }

@@ -76,7 +76,7 @@ public final class ConfigurationFile {
 
     /// Removes leading and trailing whitespace, including Unicode spaces such as the no-break
     /// space.
-    private static String strip(String text) {
+    static String strip(String text) {
         var asciiSpacedText = SPACE.matcher(text).replaceAll(" ");
         int start = text.length() - asciiSpacedText.stripLeading().length();
         return text.substring(start, start + asciiSpacedText.strip().length());
