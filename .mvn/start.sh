@@ -7,6 +7,7 @@
 # --memory sets the heap limit. The search keeps the heap plus the visited set within it.
 first=-Xms256m
 most=
+compiler=
 previous=
 for word in "$@"; do
   case $previous$word in
@@ -18,6 +19,8 @@ for word in "$@"; do
   *[!0-9]*[gGmM] | '') ;;
   *[gG] | *[0-9][0-9][0-9][mM]) first=-Xms128m most=-Xmx$size ;;
   esac
+  # Work on one lemma ends before the optimizing compiler pays off.
+  [ "$word" != --assume-lemmas ] || compiler=-XX:TieredStopAtLevel=1
   case $word in --memory) previous=$word ;; *) previous= ;; esac
 done
 
@@ -50,5 +53,5 @@ if [ -f "$cache" ] && read -r place 2>/dev/null <"$caches/ironwright.place" && [
   set -- -XX:AOTCache="$cache" -XX:AOTMode=auto "$@"
 fi
 # shellcheck disable=SC2086 # options are words
-exec "$java" "@$options/java.options" ${collector:+"$collector"} $pages $first $most \
+exec "$java" "@$options/java.options" ${collector:+"$collector"} $pages $first $most $compiler \
   "-Dironwright.command=$command" ${IRONWRIGHT_JAVA_OPTS-} "$@"

@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 /// Hides a method or a type from `prove`. Other commands ignore this annotation.
 ///
 /// The proof holds whatever an opaque method returns, so the method may use Java that the prover
-/// cannot translate. It must not change its arguments, which `prove` checks.
+/// cannot translate. It must not change its arguments, which `prove` checks. A [Contract] states
+/// what the proof needs to know about the results.
 ///
 /// The values of an opaque record or interface can only be stored, sent and compared. Its
 /// constructors, methods and implementations are opaque too.
@@ -19,4 +20,8 @@ import java.lang.annotation.Target;
 /// ```
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-public @interface Opaque {}
+public @interface Opaque {
+    /// Whether a method's result stands for every value of its type, such as any log. No
+    /// [Contract] may call the method, because that would narrow the theorem.
+    boolean arbitrary() default false;
+}

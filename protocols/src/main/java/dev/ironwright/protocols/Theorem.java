@@ -13,6 +13,17 @@ public @interface Theorem {
     /// The claims to prove, unless `--property` selects others.
     Class<? extends Claim>[] value();
 
+    /// Further claims, which rest on [tested contracts][Contract]. They are omitted if the verdict
+    /// `proved` is expected.
+    Class<? extends Claim>[] assumingContracts() default {};
+
+    /// The bounds that every proof fixes, such as `lossy=false`, unless `--set` does.
+    String[] set() default {};
+
+    /// Whether the prover guesses invariants about roles and ranges. A large proof that states all
+    /// of its lemmas is faster without them.
+    boolean guesses() default true;
+
     /// Whether a [Now] component takes any value, instead of those of its domain. A proof then
     /// covers the clocks of real servers.
     boolean anyClock() default false;

@@ -30,7 +30,9 @@ record ProofRunner(
 
     void assertVerdict(String expectedVerdictText, Loaded loadedModel) {
         var expectedVerdict = ExpectedProofVerdict.parse(expectedVerdictText);
-        var report = new ProofAttempt(loadedModel, createRequest()).run(new Control(), _ -> {});
+        var report =
+                new ProofAttempt(loadedModel, expectedVerdict.restrict(createRequest()))
+                        .run(new Control(), _ -> {});
         var document = new ProofDocument(report, loadedModel);
         if (expectedVerdict.isMetBy(report.outcome())) {
             System.err.println(loadedModel.name() + ": " + document.verdictSentence());

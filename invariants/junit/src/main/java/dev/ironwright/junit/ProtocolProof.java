@@ -104,7 +104,8 @@ public final class ProtocolProof {
     }
 
     /// Sets the expected verdict, as in `ironwright prove --expect`: `proved` (the default),
-    /// `violated[:CLAIM]`, `not-inductive[:CLAIM]`, `unknown` or `unsupported`.
+    /// `proved-assuming-contracts`, `violated[:CLAIM]`, `broken-contract`,
+    /// `not-inductive[:CLAIM]`, `unknown` or `unsupported`.
     public ProtocolProof expect(String verdict) {
         expectedVerdict = verdict;
         return this;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.junit.dial.Dial;
 import dev.ironwright.junit.lamps.Lamps;
 import dev.ironwright.junit.turnstile.Turnstile;
 
@@ -110,5 +111,18 @@ class ProtocolProofTest {
                     ? findClass(name)
                     : super.loadClass(name, resolve);
         }
+    }
+
+    @Tag("integration")
+    @Test
+    void testedContractIsAcceptedOnlyOnRequest() {
+        var failure =
+                assertThrows(
+                        AssertionFailedError.class, () -> ProtocolProof.assertProved(Dial.class));
+
+        assertTrue(
+                failure.getMessage().startsWith("Proved, assuming 1 tested contract"),
+                failure::getMessage);
+        ProtocolProof.of(Dial.class).expect("proved-assuming-contracts").run();
     }
 }

@@ -43,6 +43,7 @@ public record GenerationJson(
 
     record VerificationJson(
             List<ClaimJson> claims,
+            List<ContractJson> contracts,
             List<String> failures,
             List<String> doubts,
             List<String> uncheckedSettings,
@@ -54,6 +55,7 @@ public record GenerationJson(
         static VerificationJson of(Verification it) {
             return new VerificationJson(
                     Json.mapToList(it.claims(), ClaimJson::of),
+                    Json.mapToList(it.contracts(), ContractJson::of),
                     it.failures(),
                     it.doubts(),
                     it.uncheckedSettings(),

@@ -12,6 +12,7 @@ import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.validation.SolverCounterexample;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -28,6 +29,9 @@ public record ProofJson(
         String verdict,
         String message,
         List<String> proved,
+        List<String> provedAssumingContracts,
+        List<ContractJson> contracts,
+        Optional<BrokenContractJson> brokenContract,
         Map<String, String> omitted,
         List<String> falseInSamples,
         List<String> vacuousInCheck,
@@ -147,6 +151,20 @@ public record ProofJson(
         }
     }
 
+    record BrokenContractJson(String name, String problem, String file, int line) {
+        static Optional<BrokenContractJson> of(ProofDocument document) {
+            return document.proofReport().outcome() instanceof ProofOutcome.BrokenContract broken
+                    ? document.unsupportedLocation()
+                            .map(it ->
+                                    new BrokenContractJson(
+                                            broken.contract().getSimpleName(),
+                                            broken.problem(),
+                                            it.file().name(),
+                                            it.firstLine()))
+                    : Optional.empty();
+        }
+    }
+
     record UndecidedJson(String cause, List<JsonObject> searchedBounds) {
         static UndecidedJson of(ProofOutcome.Undecided undecided) {
             return new UndecidedJson(
@@ -178,7 +196,10 @@ public record ProofJson(
                 modelName,
                 report.outcome().label(),
                 document.verdictSentence().toString(),
-                report.provedClaims(),
+                report.unconditionalClaims(),
+                Values.filter(report.provedClaims(), it -> !report.testedContractsOf(it).isEmpty()),
+                Json.mapToList(findings.contracts(), ContractJson::of),
+                BrokenContractJson.of(document),
                 report.omittedClaims(),
                 caveats.falseClaims(),
                 caveats.vacuousClaims(),

@@ -71,6 +71,7 @@ public record ClaimFinding(
     List<ReportLine> explanationLines(String claimName, ClaimStatus overallStatus) {
         var style =
                 switch (overallStatus.verdict()) {
+                    case PROVED_ASSUMING_CONTRACTS -> ReportLine.Style.CAUTION;
                     case PROVED, HOLDS, REACHED -> ReportLine.Style.GOOD;
                     case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> ReportLine.Style.BAD;
                     case VACUOUS -> ReportLine.Style.CAUTION;

@@ -42,7 +42,11 @@ public record ClaimRow(
 
     String verdictText() {
         return outdatedStatus
-                .map(it -> it.verdict().label() + " (outdated)")
-                .orElse(status.verdict().label());
+                .map(it -> shortLabelOf(it) + " (outdated)")
+                .orElse(shortLabelOf(status));
+    }
+
+    private static String shortLabelOf(ClaimStatus status) {
+        return status.contractCount() > 0 ? "assumes contracts" : status.verdict().label();
     }
 }

@@ -129,7 +129,9 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
 
     private String proofHeadline(ProofResult result) {
         if (result.isProved()) {
-            return "Proved with caveats: " + modelName.getValue();
+            var status = result.verdict().openingWords();
+            return (status.startsWith("Proved,") ? status : "Proved with caveats: ")
+                    + modelName.getValue();
         }
         var failed = result.failedClaims();
         if (failed.isEmpty()) {
@@ -182,7 +184,10 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
         return claimRows.stream()
                         .map(row -> row.status().verdict())
                         .allMatch(outcome ->
-                                outcome.isSuccess() || outcome == ClaimVerdict.NOT_CHECKED)
+                                (outcome.isSuccess()
+                                                && outcome
+                                                        != ClaimVerdict.PROVED_ASSUMING_CONTRACTS)
+                                        || outcome == ClaimVerdict.NOT_CHECKED)
                 ? Severity.GOOD
                 : Severity.CAUTION;
     }
@@ -205,6 +210,11 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
                                     : failedClaims.size() + " claims fail",
                             failedClaimNames.collect(Collectors.joining(", ")),
                             moreClaimsSuffix);
+        }
+        var conditional = Values.filter(claimRows, row -> row.status().contractCount() > 0);
+        if (!conditional.isEmpty()) {
+            return "Proved, assuming tested contracts: %s of %s"
+                    .formatted(pluralize(conditional.size(), "claim"), modelName.getValue());
         }
         long provedCount =
                 claimRows.stream()

@@ -105,6 +105,12 @@ final class ClaimsTable extends TableView<ClaimRow> {
                                 timeColumn));
         proof.resultProperty()
                 .subscribe(result -> {
+                    boolean hasContracts =
+                            result.stream()
+                                    .flatMap(it -> it.claims().values().stream())
+                                    .anyMatch(it -> it.summary().startsWith("proved,"));
+                    proofColumn.setMaxWidth(hasContracts ? 280 : 200);
+                    proofColumn.setMinWidth(hasContracts ? 260 : 172);
                     proofColumn.setVisible(result.isPresent());
                     tuplesColumn.setVisible(result.isEmpty());
                     timeColumn.setVisible(result.isEmpty());
@@ -293,6 +299,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
         private static Node verdictIcon(ClaimVerdict verdict) {
             return switch (verdict) {
                 case PROVED -> Icons.of(Feather.AWARD, "icon-good");
+                case PROVED_ASSUMING_CONTRACTS -> Icons.of(Feather.AWARD, "icon-caution");
                 case HOLDS, REACHED -> Icons.of(Feather.CHECK_CIRCLE, "icon-good");
                 case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> Icons.of(Feather.X_CIRCLE, "icon-bad");
                 case VACUOUS, UNKNOWN -> Icons.of(Feather.ALERT_TRIANGLE, "icon-caution");

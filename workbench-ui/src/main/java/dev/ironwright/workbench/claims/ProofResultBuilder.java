@@ -10,12 +10,14 @@ import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
+import dev.ironwright.invariants.internal.prove.ContractsSection;
 import dev.ironwright.invariants.internal.prove.OpenClaims;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
@@ -108,17 +110,9 @@ final class ProofResultBuilder {
                                                         "The proof could not use this lemma: "
                                                                 + reason
                                                                 + ".")))));
-        for (var name : report.findings().safetyProof().orElse(report).provedClaims()) {
-            claims.put(name, new ClaimOutcome(Severity.GOOD, "proved", List.of()));
-        }
-        for (var argument : report.findings().livenessProofs()) {
-            claims.put(
-                    argument.claim(),
-                    new ClaimOutcome(
-                            Severity.GOOD,
-                            "proved",
-                            Values.map(argument.steps(), it -> line(Style.TEXT, it))));
-        }
+        var proof = report.findings().safetyProof().orElse(report);
+        proof.provedClaims().forEach(name -> addProved(name, proof, List.of()));
+        report.findings().livenessProofs().forEach(it -> addProved(it.claim(), proof, it.steps()));
         addFailures(new OpenClaims(report.findings(), document.loadedModel().sources()));
         switch (report.outcome()) {
             case ProofOutcome.NotInductive it -> it.induction().ifPresent(this::addSuggestions);
@@ -139,6 +133,23 @@ final class ProofResultBuilder {
             }
             default -> {}
         }
+    }
+
+    private void addProved(String claimName, ProofReport proof, List<String> argument) {
+        var sources = task.subject().loadedModel().sources();
+        var tested =
+                Values.map(
+                        proof.testedContractsOf(claimName),
+                        it ->
+                                line(
+                                        Style.TEXT,
+                                        "Assumes " + ContractsSection.describe(it, sources)));
+        claims.put(
+                claimName,
+                new ClaimOutcome(
+                        tested.isEmpty() ? Severity.GOOD : Severity.CAUTION,
+                        "proved" + ContractsSection.qualifier(tested.size()),
+                        Values.concat(Values.map(argument, it -> line(Style.TEXT, it)), tested)));
     }
 
     private void addViolation(String claimName, ProofOutcome.Violated violation) {

@@ -39,6 +39,7 @@ public final class HtmlManual {
                     "large-models",
                     "spark",
                     "proofs",
+                    "contracts",
                     "liveness-proofs",
                     "induction",
                     "build",

@@ -336,4 +336,29 @@ class FailedProofWindowTest {
         assertEquals(
                 ClaimVerdict.PROVED, claims.rowsProperty().get().getFirst().status().verdict());
     }
+
+    @Tag("integration")
+    @Test
+    void claimThatAssumesAContractIsNeverGreen() throws IOException {
+        var model =
+                MODEL.replace("new Host(true, true,", "new Host(Lemmas.latch(at.index()), true,");
+        var contract =
+                """
+                @Opaque static boolean latch(int oven) { return (oven | 1) != 0; }
+                /// Every door latches.
+                record Latches(int oven) implements Contract { public boolean holds() { return latch(oven); } }
+                """;
+        try (var window = open(model, LOCKED + TIMED + contract)) {
+            var result = run(window, "#prove-claims");
+            Fx.run(() -> window.model().claims().selectedClaimProperty().set(Optional.of("Safe")));
+            Fx.awaitPulses(2);
+            window.screenshot("proof-assuming-contracts");
+
+            assertEquals("Proved, assuming 1 tested contract: ", result.verdict().openingWords());
+            assertEquals(ClaimVerdict.PROVED_ASSUMING_CONTRACTS, verdict(window, "Safe"));
+            var details = text(window, "#claim-details");
+            assertTrue(details.contains("Assumes Latches: Every door latches."), details);
+            assertNothingIsGreen(window);
+        }
+    }
 }

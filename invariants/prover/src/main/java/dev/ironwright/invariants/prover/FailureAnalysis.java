@@ -6,7 +6,6 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.prover.solver.ModelFinder;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
-import dev.ironwright.invariants.prover.system.SymbolicModel;
 import dev.ironwright.invariants.prover.validation.CounterexampleReader;
 import dev.ironwright.invariants.prover.validation.ModelSizes;
 import dev.ironwright.invariants.prover.validation.SolverCounterexample;
@@ -30,8 +29,9 @@ final class FailureAnalysis {
     private final List<ModelSizes.SizedInstance> suspectSizes = new CopyOnWriteArrayList<>();
 
     /// Returns a finder that prefers the bounds of the base instance.
-    static ModelFinder modelFinderFor(
-            SymbolicModel model, ModelSizes sizes, BooleanSupplier shouldStop) {
+    static ModelFinder modelFinderFor(TranslatedModel translated, BooleanSupplier shouldStop) {
+        var model = translated.model();
+        var sizes = translated.sizes();
         var preferences = new ArrayList<Term>();
         model.bounds()
                 .unknowns()
@@ -56,7 +56,12 @@ final class FailureAnalysis {
                         system.areEqual(
                                 system.arbitraryState("", Map.of()),
                                 system.arbitraryState("other!", Map.of())));
-        return new ModelFinder(vocabulary, preferences, Library.computedFunctions(), shouldStop);
+        return new ModelFinder(
+                vocabulary,
+                preferences,
+                Library.computedFunctions(),
+                translated.isDraft(),
+                shouldStop);
     }
 
     List<ProofFindings.Failure> failures() {
@@ -71,7 +76,10 @@ final class FailureAnalysis {
     void add(Obligations.Failure failure) {
         failures.add(
                 new ProofFindings.Failure(
-                        failure.obligation(), failure.answer(), Optional.empty()));
+                        failure.obligation(),
+                        failure.answer(),
+                        Optional.empty(),
+                        failure.callsOpaqueCode()));
     }
 
     /// Adds a failure with a counterexample that the compiled model confirms, or else with the first.
@@ -105,9 +113,14 @@ final class FailureAnalysis {
                                         }));
         size.ifPresent(suspectSizes::add);
         var best = candidates.stream().filter(it -> it.isConfirmed() || size.isEmpty()).findFirst();
-        if (size.isPresent() || best.isPresent()) {
+        // The finder ignores contracts, so only the compiled model can vouch for its result.
+        boolean mayViolateContract =
+                failure.hasContracts() && best.filter(SolverCounterexample::isConfirmed).isEmpty();
+        if ((size.isPresent() || best.isPresent()) && !mayViolateContract) {
             failures.set(
-                    failures.size() - 1, new ProofFindings.Failure(obligation, Answer.SAT, best));
+                    failures.size() - 1,
+                    new ProofFindings.Failure(
+                            obligation, Answer.SAT, best, failure.callsOpaqueCode()));
         }
     }
 }

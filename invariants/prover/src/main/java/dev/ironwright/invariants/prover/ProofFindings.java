@@ -8,6 +8,7 @@ import dev.ironwright.invariants.prover.validation.SolverCounterexample;
 import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// What a proof found besides its outcome.
@@ -17,6 +18,10 @@ import java.util.Optional;
 /// @param unsupported the constructs outside the supported subset
 /// @param theorem the proved claims that the model's `@Theorem` names
 /// @param safetyProof the proof of the safety claims, if only a liveness claim then failed
+/// @param contracts the contracts on which the proved claims rest, or those of a failed proof
+/// @param fixedBounds the bounds that the request or the model's annotations fix
+/// @param requestedClaims the claims that were to be proved, without the lemmas that they name
+/// @param sampledClaims the claims of the theorem that were evaluated in a sampled state
 public record ProofFindings(
         Optional<Report> shortCheck,
         List<Failure> failures,
@@ -24,7 +29,11 @@ public record ProofFindings(
         List<ClaimType> theorem,
         List<LivenessResult.Proved> livenessProofs,
         Optional<LivenessFailure> livenessFailure,
-        Optional<ProofReport> safetyProof) {
+        Optional<ProofReport> safetyProof,
+        List<ContractUse> contracts,
+        Map<String, String> fixedBounds,
+        List<String> requestedClaims,
+        List<String> sampledClaims) {
 
     /// Why a liveness claim is not proved.
     ///
@@ -40,7 +49,16 @@ public record ProofFindings(
     public record Failure(
             OpenObligation obligation,
             Answer answer,
-            Optional<SolverCounterexample> counterexample) {
+            Optional<SolverCounterexample> counterexample,
+            boolean dependsOnOpaqueCode) {
+
+        public Failure(
+                OpenObligation obligation,
+                Answer answer,
+                Optional<SolverCounterexample> counterexample) {
+            this(obligation, answer, counterexample, false);
+        }
+
         /// Returns true if a step of the compiled model breaks the claim, or a state refutes its implication.
         public boolean breaksClaim() {
             return counterexample
@@ -70,6 +88,10 @@ public record ProofFindings(
                 theorem,
                 livenessProofs,
                 livenessFailure,
-                Optional.empty());
+                Optional.empty(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of());
     }
 }

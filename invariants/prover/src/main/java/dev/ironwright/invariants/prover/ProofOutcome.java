@@ -13,11 +13,32 @@ import java.util.Set;
 public sealed interface ProofOutcome {
 
     /// Every requested claim holds in all reachable states, for all values of the bounds.
-    record Proved() implements ProofOutcome {}
+    ///
+    /// @param testedContracts the contracts that some claims assume, because they are only tested
+    record Proved(List<String> testedContracts) implements ProofOutcome {
+        public static final String CONDITIONAL_LABEL = "proved-assuming-contracts";
+
+        public Proved() {
+            this(List.of());
+        }
+    }
+
+    /// A contract is false, or cannot be tested or assumed.
+    ///
+    /// @param problem continues a sentence that starts with the contract's name
+    record BrokenContract(Class<?> contract, String problem, String remedy)
+            implements ProofOutcome {}
 
     /// The requested claims hold if the other invariants do, which were assumed. This is no proof.
-    record Conditional(List<String> claimNames, List<String> assumedNames)
-            implements ProofOutcome {}
+    ///
+    /// @param contractNames the contracts that were assumed without tests
+    record Conditional(
+            List<String> claimNames, List<String> assumedNames, List<String> contractNames)
+            implements ProofOutcome {
+        public Conditional(List<String> claimNames, List<String> assumedNames) {
+            this(claimNames, assumedNames, List.of());
+        }
+    }
 
     /// The explorer reached a violation or a modelling error, so no proof exists.
     ///
@@ -88,7 +109,8 @@ public sealed interface ProofOutcome {
     /// Returns the outcome's name in reports and on the command line.
     default String label() {
         return switch (this) {
-            case Proved _ -> "proved";
+            case Proved(var tested) -> tested.isEmpty() ? "proved" : Proved.CONDITIONAL_LABEL;
+            case BrokenContract _ -> "broken-contract";
             case Conditional _ -> "conditional";
             case Violated _ -> "violated";
             case NotInductive _ -> "not-inductive";

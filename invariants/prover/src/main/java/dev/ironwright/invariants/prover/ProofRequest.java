@@ -46,11 +46,21 @@ public record ProofRequest(
     /// @param isBrief whether the solver gives up on obligations that are not easy
     /// @param assumesLemmas whether the lemmas are assumed instead of proved, so that the outcome is
     ///     at best [ProofOutcome.Conditional]
+    /// @param omitsConditionalClaims whether the theorem's `assumingContracts` are omitted
     public record Strategy(
             Optional<List<String>> lemmaNames,
             boolean isBrief,
             boolean assumesLemmas,
-            Searches searches) {}
+            Searches searches,
+            boolean omitsConditionalClaims) {
+        public Strategy(
+                Optional<List<String>> lemmaNames,
+                boolean isBrief,
+                boolean assumesLemmas,
+                Searches searches) {
+            this(lemmaNames, isBrief, assumesLemmas, searches, false);
+        }
+    }
 
     /// The searches for counterexamples that accompany a proof.
     public enum Searches {
@@ -147,13 +157,32 @@ public record ProofRequest(
         var searches = enabled ? Searches.ALL : Searches.NONE;
         return withStrategy(
                 new Strategy(
-                        strategy.lemmaNames, strategy.isBrief, strategy.assumesLemmas, searches));
+                        strategy.lemmaNames,
+                        strategy.isBrief,
+                        strategy.assumesLemmas,
+                        searches,
+                        strategy.omitsConditionalClaims));
     }
 
     public ProofRequest withAssumedLemmas(boolean assumesLemmas) {
         return withStrategy(
                 new Strategy(
-                        strategy.lemmaNames, strategy.isBrief, assumesLemmas, strategy.searches));
+                        strategy.lemmaNames,
+                        strategy.isBrief,
+                        assumesLemmas,
+                        strategy.searches,
+                        strategy.omitsConditionalClaims));
+    }
+
+    /// Omits the claims that the model's theorem declares to rest on tested contracts.
+    public ProofRequest withoutConditionalClaims() {
+        return withStrategy(
+                new Strategy(
+                        strategy.lemmaNames,
+                        strategy.isBrief,
+                        strategy.assumesLemmas,
+                        strategy.searches,
+                        true));
     }
 
     public ProofRequest withStrategy(Strategy newStrategy) {

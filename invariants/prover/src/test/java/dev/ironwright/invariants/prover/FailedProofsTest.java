@@ -162,7 +162,7 @@ class FailedProofsTest {
                 List.of(
                         "15 the setting Setup.clocks",
                         "20 a hash code",
-                        "20 a while loop",
+                        "20 a while loop that does not count by one up to a limit",
                         "27 the bit operation \"and\"",
                         "27 the method Stream.sorted",
                         "31 a division by anything but a positive constant"),

@@ -66,4 +66,33 @@ class LibraryProofsTest {
                 var m = new HashMap<Integer, Integer>(); for (int x : xs) m.merge(x, 1, Integer::sum); return !m.containsValue(2);
                 """);
     }
+
+    @Test
+    void sumsSubsetsAndClassesAreTranslated() {
+        assertResults(
+                "proved",
+                """
+                IntStream.of(a, b, a).sum() == 2 * a + b
+                xs.isEmpty() || xs.stream().mapToInt(Math::abs).sum() >= xs.getFirst()
+                xs.stream().filter(x -> x < 0).mapToLong(x -> x).sum() <= 0
+                xs.size() > 4 || subsets(xs).stream().allMatch(xs::containsAll)
+                Stream.<Figure>of(new Square(a), new Circle(b)).filter(Circle.class::isInstance).map(Circle.class::cast).allMatch(c -> c.radius() == b)
+                var rest = xs.stream().dropWhile(x -> x < a).toList(); return rest.isEmpty() || rest.getFirst() >= a;
+                """);
+        assertResults(
+                "not proved",
+                """
+                xs.stream().mapToInt(x -> x).sum() != 100_000
+                a != 1000 || subsets(range(0, a)).stream().allMatch(s -> true)
+                xs.size() > 4 || subsets(xs).stream().noneMatch(s -> s.contains(1000))
+                Figure f = a == 1000 ? new Square(a) : new Circle(a); return Circle.class.cast(f).radius() == a;
+                """);
+        // Validation compares these with Java in samples that repeat an element.
+        assertResults(
+                "false",
+                """
+                xs.stream().filter(x -> x > 1).mapToInt(x -> x).sum() != 8
+                xs.stream().mapToInt(x -> -x).sum() != -9
+                """);
+    }
 }

@@ -78,4 +78,35 @@ class LoopProofsTest {
                 outer: for (int x : xs) { for (int y : xs) { if (x > y) continue outer; } } return true;
                 """);
     }
+
+    @Test
+    void whileLoopThatCountsByOneIsTranslated() {
+        assertResults(
+                "proved",
+                """
+                int i = a; while (i < b) i++; return i == Math.max(a, b);
+                int i = b; while (i - 1 >= a) { i--; } return i == Math.min(a, b);
+                int i = 0; while (i < 3 && i != a) i++; return i == 3 || i == a;
+                int i = 0; while (i < xs.size() && xs.get(i) != a) i++; return i == xs.size() || xs.get(i) == a;
+                int i = 0; while (i < xs.size()) { if (xs.get(i) == a) return xs.contains(a); i++; } return !xs.contains(a);
+                int i = a; var s = new HashSet<Integer>(); while (i <= b) { s.add(i); i += 1; } return s.contains(7) == (a <= 7 && 7 <= b);
+                var ys = List.of(0, a, b); int i = 3; while (ys.get(i - 1) != 0) i--; return i >= 1 && ys.get(i - 1) == 0;
+                """);
+        assertResults(
+                "not proved",
+                """
+                int i = a; while (i < b) i++; return i != 1000;
+                var ys = List.of(a); int i = 0; while (ys.get(i) == 1000) i++; return true;
+                int i = a; while (i < b && 1 % (i - 1000) < 9) i++; return true;
+                """);
+        assertResults(
+                "not supported",
+                """
+                int i = a; while (i < b) i += 2; return true;
+                int i = a; while (i < b) { i++; i++; } return true;
+                int i = a; while (i < b) { b--; i++; } return true;
+                int i = a; while (i < b) { if (i == 4) break; i++; } return i >= b;
+                int i = 0; while (i != 3) i++; return true;
+                """);
+    }
 }

@@ -161,7 +161,7 @@ class ProverTest {
                 edited(
                         TOKEN_RING,
                         "if (!self.holds)",
-                        "if (at.role().stream().mapToInt(_ -> 1).sum() == 0)");
+                        "if (at.role().stream().mapToInt(_ -> 1).reduce(0, Integer::sum) == 0)");
         var outcome = assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome());
         assertTrue(outcome.remedy().orElse("").contains("count()"), outcome::toString);
     }
@@ -254,7 +254,7 @@ class ProverTest {
                         "while (self.holds && at.index() < 0) {}\nif (!self.holds) return");
         var outcome = assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome());
         assertEquals(
-                "a while loop at Ring.java:16",
+                "a while loop that does not count by one up to a limit at Ring.java:16",
                 outcome.construct() + " at " + outcome.file() + ":" + outcome.line());
         assertTrue(outcome.remedy().isPresent());
     }

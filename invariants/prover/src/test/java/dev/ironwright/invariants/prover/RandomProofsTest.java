@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.prover;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,7 +59,8 @@ class RandomProofsTest {
                             .withProperties(List.of("Trivial"))
                             .withCounterexampleSearch(false);
             var report = Prover.prove(model, request, new Control(), _ -> {});
-            assertEquals(new ProofOutcome.Proved(), report.outcome(), context);
+            assertTrue(report.isProved(), report.outcome() + context);
+            assertFalse(report.testedContractsOf("NeedsAContract").isEmpty(), context);
             var omissionReasons = report.omittedClaims().values();
             assertFalse(
                     omissionReasons.stream().anyMatch(reason -> reason.startsWith("not supported")),
@@ -68,7 +68,7 @@ class RandomProofsTest {
             for (int nodeCount = 1; nodeCount <= MAX_NODES; nodeCount++) {
                 assertNoViolation(model, report.provedClaims(), nodeCount, context);
             }
-            provedCount += report.provedClaims().size() - 1;
+            provedCount += report.provedClaims().size() - 2;
             rejectedCount +=
                     omissionReasons.stream()
                             .filter(reason -> reason.startsWith("not proved"))

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /// Generates models in the prover's subset, with many candidate lemmas and no exceptions.
 ///
 /// Some actions are enabled only if the bound `key` is [#UNSAMPLED_KEY]. Validation never takes
-/// them, so only the translation and the solver can reject the lemmas that they break.
+/// them, so only the translation and the solver can reject the lemmas that they break. All
+/// contracts are true, so the lemmas that assume them must hold too.
 final class RandomProvableSource {
     static final int UNSAMPLED_KEY = 1000;
     static final int LEMMA_COUNT = 12;
@@ -41,6 +42,8 @@ final class RandomProvableSource {
                             scramble(#I)
                             total(n.log)
                             new Box(#I).twice()
+                            cap(#I)
+                            (n.level < 2 ? greatest(List.of(new Low(n.level))) : #K)
                             #K
                             (#I - #I)
                             (#I) / 2
@@ -145,6 +148,24 @@ final class RandomProvableSource {
                 @Opaque record Box(int value) { int twice() { return (value & 3) << 1; } }
                 @Opaque static int scramble(int value) { return (value ^ 1) & 3; }
                 @Opaque static int total(List<Integer> log) { return log.stream().mapToInt(x -> x & 1).sum(); }
+                @Opaque static int cap(int value) { return Math.min(value, 1); }
+                record Low(int value) { Low { if (value >= 2) throw new IllegalArgumentException(); } }
+                @Opaque static int greatest(List<Low> all) { return all.stream().mapToInt(Low::value).reduce(0, Math::max); }
+                record Caps(int x) implements Contract { public boolean holds() { return cap(x) == (x < 1 ? x : 1); } }
+                record Scrambles(int x) implements Contract { public boolean holds() { return 0 <= scramble(x) && scramble(x) < 4; } }
+                record Doubles(int x) implements Contract {
+                    public boolean requires() { return 0 <= x && x <= 1 + #K; }
+                    public boolean holds() { return new Box(x).twice() == 2 * x; }
+                }
+                record Totals(List<Integer> log) implements Contract {
+                    public boolean holds() { int sum = total(log); return 0 <= sum && sum <= log.size(); }
+                }
+                record Dominates(List<Low> all) implements Contract {
+                    public boolean holds() { int top = greatest(all); return top < 2 && all.stream().allMatch(it -> it.value <= top); }
+                }
+                record NeedsAContract(At<Node> a) implements Invariant {
+                    public boolean holds() { return scramble(a.state().level) < 4; }
+                }
                 static Set<HostId> withPeers(Set<HostId> hosts, Local at, int first) {
                     for (var peer : at.peers()) { if (peer.index() >= first) hosts = plus(hosts, peer); }
                     return hosts;

@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.internal.prove.TerminalProofReport;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.prover.ProofOutcome;
@@ -85,6 +86,8 @@ public final class ProveCommand implements Command {
                                         ExpectedProofVerdict.VERDICT_LABELS,
                                         "exits with status 0 if this is the verdict, otherwise 19;",
                                         "violated:NAME and not-inductive:NAME also name the claim"),
+                                OptionSpecs.flagOption(
+                                        "--details", "prints the whole report of a large proof"),
                                 ProofPageFile.optionSpec(),
                                 OutputFile.forceOption(),
                                 OptionSpecs.formatOption()),
@@ -102,6 +105,9 @@ public final class ProveCommand implements Command {
         var modelChoice = ModelChoice.of(options).withProperties(List.of());
         var request = parseRequest(options, modelChoice);
         var expectedVerdict = options.stringValue("--expect").map(ExpectedProofVerdict::parse);
+        if (expectedVerdict.isPresent()) {
+            request = expectedVerdict.get().restrict(request);
+        }
         boolean isJsonOutput = options.outputFormat() == OutputFormat.JSON;
         var timeLimit = new TimeLimit(request.timeLimit());
         var model = timeLimit.loadWithinLimit(modelChoice::load);
@@ -134,7 +140,7 @@ public final class ProveCommand implements Command {
         if (isJsonOutput) {
             console.print(Json.serialize(ProofJson.of(modelChoice.modelName(), document)));
         } else {
-            printReport(document, console);
+            printReport(document, options.hasOption("--details"), console);
         }
         var exitCode = exitCode(document.proofReport().outcome(), expectedVerdict, console);
         if (pageFile.isPresent() && exitCode != ExitCode.INTERRUPTED) {
@@ -219,14 +225,14 @@ public final class ProveCommand implements Command {
     }
 
     /// Prints the report, on standard error if the proof could not be attempted.
-    private static void printReport(ProofDocument document, Console console) {
+    private static void printReport(ProofDocument document, boolean hasDetails, Console console) {
         switch (document.proofReport().outcome()) {
             case ProofOutcome.Unsupported _, ProofOutcome.SolverUnavailable _ ->
                     console.printErr(
                             DocumentTextRenderer.UNCOLOURED.renderLines(document.fullReport()));
             default ->
                     new ExplainedReport(console, document.loadedModel())
-                            .print(document.fullReport());
+                            .print(new TerminalProofReport(document).build(hasDetails));
         }
     }
 
@@ -236,7 +242,9 @@ public final class ProveCommand implements Command {
                 switch (outcome) {
                     case ProofOutcome.Proved _ -> ExitCode.OK;
                     case ProofOutcome.Conditional _ -> ExitCode.LIMIT;
-                    case ProofOutcome.Violated _, ProofOutcome.NotInductive _ ->
+                    case ProofOutcome.Violated _,
+                            ProofOutcome.BrokenContract _,
+                            ProofOutcome.NotInductive _ ->
                             ExitCode.NOT_INDUCTIVE;
                     case ProofOutcome.Undecided(var cause, var _, var _) ->
                             cause == ProofOutcome.Undecided.Cause.CANCELLED

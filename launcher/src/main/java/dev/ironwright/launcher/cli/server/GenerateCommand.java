@@ -40,7 +40,8 @@ import java.util.Optional;
 /// The `generate` command, which generates an implementation and tests it against the model.
 public final class GenerateCommand implements Command {
 
-    private static final List<String> REQUIREMENTS = List.of("holds", "proved");
+    private static final List<String> REQUIREMENTS =
+            List.of("holds", "proved", "proved-assuming-contracts");
 
     @Override
     public CommandSpec commandSpec() {
@@ -178,12 +179,13 @@ public final class GenerateCommand implements Command {
                 options.hasOption("--require")
                         ? Verification.Requirement.valueOf(
                                 options.choiceValue("--require", REQUIREMENTS)
+                                        .replace('-', '_')
                                         .toUpperCase(Locale.ROOT))
                         : Verification.Requirement.NONE;
         boolean proves =
                 options.hasOption("--prove")
                         || options.hasOption("--liveness")
-                        || requirement == Verification.Requirement.PROVED;
+                        || requirement.needsProof();
         var limitedBounds =
                 Values.map(ProofAttempt.boundsWithMaximum(model.model()), BoundsType.Bound::name);
         for (var name : options.allValues("--keep-maximum")) {

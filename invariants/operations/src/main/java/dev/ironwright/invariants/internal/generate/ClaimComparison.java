@@ -99,7 +99,7 @@ record ClaimComparison(
     private Optional<String> parametersGap(ClaimEvidence.Proof result) {
         var values = ModelDescriptions.boundValues(modelled);
         for (var bound : modelled.model().bounds().bounds()) {
-            var fixed = result.scope().fixedBounds().get(bound.name());
+            var fixed = result.report().findings().fixedBounds().get(bound.name());
             if (fixed != null && !bound.parse(fixed).equals(values.get(bound.name()))) {
                 return Optional.of(
                         "servers do not use %s=%s; change its @Default instead"
@@ -176,7 +176,7 @@ record ClaimComparison(
         if (proof.isEmpty()) {
             return Optional.of("the search had a bounded number of clients and requests");
         }
-        var countBounds = new ClientCounts(modelled, proof.get().scope()).openBoundsFor(claim);
+        var countBounds = new ClientCounts(modelled, proof.get()).openBoundsFor(claim);
         if (countBounds.isEmpty()) {
             return Optional.of(
                     "servers accept any number of clients, but the proof restricts it; give that"

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.internal.generate;
 
 import com.google.common.collect.Maps;
 
-import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Setup;
@@ -24,7 +24,7 @@ import java.util.Set;
 /// the servers' values. Clients may stay idle, so that instance includes the smaller ones.
 ///
 /// @param running the model with the servers' parameters
-record ClientCounts(Instance running, ProofRequest.Scope scope) {
+record ClientCounts(Instance running, ClaimEvidence.Proof proof) {
 
     /// The most hosts that a [Setup] allows in a role.
     private static final int MANY = 10_000;
@@ -53,8 +53,8 @@ record ClientCounts(Instance running, ProofRequest.Scope scope) {
     }
 
     private boolean counts(String boundName, Setup.Role<?> role) {
-        return !scope.fixedBounds().containsKey(boundName)
-                && !scope.keptMaximums().contains(boundName)
+        return !proof.report().findings().fixedBounds().containsKey(boundName)
+                && !proof.scope().keptMaximums().contains(boundName)
                 && enlarged(Set.of(boundName)).stream()
                         .flatMap(it -> it.setup().roles().stream())
                         .anyMatch(it -> it.state() == role.state() && it.hosts() == MANY);

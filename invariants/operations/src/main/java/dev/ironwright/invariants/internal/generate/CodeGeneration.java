@@ -131,7 +131,7 @@ public record CodeGeneration(
             return document.unverifiedResult(shortfalls);
         }
         return compareAndWrite(
-                VerificationReadme.addTo(project, verification, new ModelSourceCopy(loadedModel)),
+                VerificationReadme.addTo(project, verification, loadedModel),
                 edits,
                 report,
                 document,

@@ -9,9 +9,11 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.SearchStatistics;
 import dev.ironwright.invariants.internal.generate.GenerationResult.Status;
 import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
+import dev.ironwright.invariants.internal.prove.ContractsSection;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
@@ -28,7 +30,9 @@ import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Builds the report of code generation: the model's verdict, and whether the code matches it.
@@ -79,6 +83,12 @@ final class GenerationDocument {
                         out.addItems(
                                 label,
                                 group.stream().map(Verification.VerifiedClaim::name).toList()));
+        out.addItems(
+                "tested contracts",
+                claims.contracts().stream()
+                        .filter(it -> !it.isProved())
+                        .map(ContractUse::name)
+                        .toList());
     }
 
     /// Returns the verdict of the search for the README. It is `holds` only if nothing else is known.
@@ -109,18 +119,24 @@ final class GenerationDocument {
         var proved =
                 Values.filter(
                         verification.orElseThrow().claims(),
-                        it -> it.status().verdict() == ClaimVerdict.PROVED);
-        return Multimaps.index(proved, it -> List.of(it.status().scope(), it.qualification()))
+                        it -> it.status().verdict().isProved());
+        return Multimaps.index(
+                        proved,
+                        it ->
+                                List.of(
+                                        it.status().verdict(),
+                                        it.status().scope(),
+                                        it.qualification()))
                 .asMap()
                 .values()
                 .stream()
+                .sorted(Comparator.comparing(group -> group.iterator().next().status().verdict()))
                 .map(group -> proofSentence(List.copyOf(group), group.size() == proved.size()))
                 .toList();
     }
 
     /// @param group claims with the same scope and coverage
-    private static Sentence proofSentence(
-            List<Verification.VerifiedClaim> group, boolean isOnlyGroup) {
+    private Sentence proofSentence(List<Verification.VerifiedClaim> group, boolean isOnlyGroup) {
         var first = group.getFirst();
         var names = Values.map(group, Verification.VerifiedClaim::name);
         var subject =
@@ -130,9 +146,19 @@ final class GenerationDocument {
                 first.coversServers()
                         ? "covers the servers' settings"
                         : "does not cover the servers";
+        var tested =
+                names.stream()
+                        .flatMap(name ->
+                                Objects.requireNonNull(evidence.proofs().get(name))
+                                        .report()
+                                        .testedContractsOf(name)
+                                        .stream())
+                        .map(ContractUse::name)
+                        .distinct()
+                        .toList();
         return new Sentence(
-                first.coversServers() ? Severity.GOOD : Severity.CAUTION,
-                "Proved: ",
+                first.coversServers() && tested.isEmpty() ? Severity.GOOD : Severity.CAUTION,
+                "Proved" + ContractsSection.qualifier(tested.size()) + ": ",
                 "%s, under the README's assumptions. This %s%s."
                         .formatted(result.strip(), coverage, first.qualification()));
     }

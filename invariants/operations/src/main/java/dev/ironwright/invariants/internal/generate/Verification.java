@@ -4,6 +4,7 @@ import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimStatus;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.Values;
@@ -15,10 +16,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// The record of what is known about an exported model, for its README and the JSON output.
 ///
 /// @param theorem the proved claims that the model's `@Theorem` names
+/// @param contracts the contracts on which the proofs rest
 /// @param failures the known violations and errors, including those at other bounds
 /// @param doubts the other findings that fail every requirement, such as vacuous claims
 /// @param warnings the warnings about the model's source code, claims and proofs
@@ -28,6 +31,7 @@ import java.util.Optional;
 public record Verification(
         List<VerifiedClaim> claims,
         List<String> theorem,
+        List<ContractUse> contracts,
         List<String> failures,
         List<String> doubts,
         List<String> warnings,
@@ -83,7 +87,12 @@ public record Verification(
     public enum Requirement {
         NONE,
         HOLDS,
-        PROVED
+        PROVED_ASSUMING_CONTRACTS,
+        PROVED;
+
+        public boolean needsProof() {
+            return this == PROVED || this == PROVED_ASSUMING_CONTRACTS;
+        }
     }
 
     static Verification of(
@@ -91,7 +100,9 @@ public record Verification(
         var claims = new ArrayList<VerifiedClaim>();
         // The proofs may come from different compilations of the same sources.
         var theoremByName = new LinkedHashMap<String, ClaimType>();
+        var contracts = new TreeMap<String, ContractUse>();
         for (var proof : evidence.proofs().values()) {
+            proof.report().findings().contracts().forEach(it -> contracts.put(it.name(), it));
             proof.report().findings().theorem().forEach(it -> theoremByName.put(it.name(), it));
         }
         var theorem = List.copyOf(theoremByName.values());
@@ -124,6 +135,7 @@ public record Verification(
         return new Verification(
                 List.copyOf(claims),
                 Values.map(theorem, ClaimType::name),
+                List.copyOf(contracts.values()),
                 evidence.failures(),
                 doubts.doubts(),
                 doubts.warnings(),
@@ -155,7 +167,7 @@ public record Verification(
             return Values.concat(failures, doubts);
         }
         var applicable = Values.filter(claims, it -> !it.status.equals(ClaimStatus.NOT_APPLICABLE));
-        boolean needsProof = requirement == Requirement.PROVED;
+        boolean needsProof = requirement.needsProof();
         if (applicable.stream()
                 .noneMatch(it -> it.isProvable() || (!needsProof && it.kind.isLiveness()))) {
             return List.of("The model has no %sclaims.".formatted(needsProof ? "safety " : ""));
@@ -164,8 +176,13 @@ public record Verification(
         for (var claim : applicable) {
             var verdict = claim.status.verdict();
             if (needsProof && claim.isProvable()) {
-                if (verdict != ClaimVerdict.PROVED) {
+                if (!verdict.isProved()) {
                     reasons.add(claim.name + " is not proved.");
+                } else if (verdict != ClaimVerdict.PROVED && requirement == Requirement.PROVED) {
+                    reasons.add(
+                            claim.name
+                                    + " rests on contracts that are only tested. To accept them,"
+                                    + " use --require proved-assuming-contracts.");
                 } else if (claim.gap.isPresent()
                         && !claim.gap.get().equals(ClaimComparison.NO_SERVERS_GAP)) {
                     reasons.add(

@@ -2,10 +2,12 @@ package dev.ironwright.invariants.internal.generate;
 
 import com.google.common.collect.Multimaps;
 
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.invariants.internal.prove.ContractsSection;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.parts.Readme;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Sources;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +27,8 @@ final class VerificationReadme {
     private VerificationReadme() {}
 
     static GeneratedProject addTo(
-            GeneratedProject project, Verification verification, ModelSourceCopy sources) {
+            GeneratedProject project, Verification verification, Loaded model) {
+        var sources = new ModelSourceCopy(model);
         var links =
                 sources.linksTo(
                         Values.map(verification.claims(), Verification.VerifiedClaim::name));
@@ -33,10 +36,12 @@ final class VerificationReadme {
                 "README.md",
                 text ->
                         text.replace(
-                                Readme.CHECKED, sections(verification, links) + Readme.CHECKED));
+                                Readme.CHECKED,
+                                sections(verification, links, model.sources()) + Readme.CHECKED));
     }
 
-    private static String sections(Verification verification, Map<String, String> links) {
+    private static String sections(
+            Verification verification, Map<String, String> links, Sources sources) {
         var blocks = new ArrayList<>(List.of("## Claims", SOURCES_NOTE));
         verification
                 .failures()
@@ -50,22 +55,12 @@ final class VerificationReadme {
                             verification.claims(),
                             it ->
                                     verification.theorem().contains(it.name())
-                                            && it.status().verdict() == ClaimVerdict.PROVED);
+                                            && it.status().verdict().isProved());
             if (!theorem.isEmpty()) {
                 blocks.add(
                         "**Theorem.** In all executions of the model, under the assumptions below"
                                 + " the table:");
-                blocks.add(
-                        list(
-                                Values.map(
-                                        theorem,
-                                        it ->
-                                                "`"
-                                                        + it.name()
-                                                        + "`"
-                                                        + (it.comment().isEmpty()
-                                                                ? ""
-                                                                : ": " + it.comment()))));
+                blocks.add(list(Values.map(theorem, VerificationReadme::statementOf)));
             }
             blocks.add(table(verification.claims(), links));
             blocks.add(
@@ -73,6 +68,16 @@ final class VerificationReadme {
                             + " applies to `cluster.conf`\n"
                             + "as it was exported. Explanations and assumptions:");
             blocks.add(list(explanations(verification.claims())));
+        }
+        if (!verification.contracts().isEmpty()) {
+            blocks.add(
+                    "**Contracts.** The proofs know opaque code only by these contracts. "
+                            + ContractsSection.RISK);
+            blocks.add(
+                    list(
+                            Values.map(
+                                    verification.contracts(),
+                                    it -> ContractsSection.describe(it, sources))));
         }
         if (!verification.warnings().isEmpty()) {
             blocks.add("Warnings:");
@@ -94,6 +99,14 @@ final class VerificationReadme {
         return String.join("\n\n", blocks) + "\n\n";
     }
 
+    private static String statementOf(Verification.VerifiedClaim claim) {
+        return "`%s`%s%s"
+                .formatted(
+                        claim.name(),
+                        ContractsSection.qualifier(claim.status().contractCount()),
+                        claim.comment().isEmpty() ? "" : ": " + claim.comment());
+    }
+
     private static String table(
             List<Verification.VerifiedClaim> claims, Map<String, String> links) {
         var rows =
@@ -108,7 +121,7 @@ final class VerificationReadme {
                             .formatted(
                                     claim.name(),
                                     escaped(claim.comment()),
-                                    claim.status().verdict().label(),
+                                    claim.status().label(),
                                     escaped(claim.status().scope()),
                                     (claim.coversServers() ? "yes" : "no")
                                             + escaped(claim.qualification()),

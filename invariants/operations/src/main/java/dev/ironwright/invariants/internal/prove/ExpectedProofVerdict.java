@@ -2,6 +2,7 @@ package dev.ironwright.invariants.internal.prove;
 
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofRequest;
 
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,15 @@ import java.util.Set;
 public record ExpectedProofVerdict(String verdictLabel, Optional<String> failingClaimName) {
 
     public static final List<String> VERDICT_LABELS =
-            List.of("proved", "conditional", "violated", "not-inductive", "unknown", "unsupported");
+            List.of(
+                    "proved",
+                    ProofOutcome.Proved.CONDITIONAL_LABEL,
+                    "conditional",
+                    "violated",
+                    "broken-contract",
+                    "not-inductive",
+                    "unknown",
+                    "unsupported");
 
     private static final Set<String> LABELS_WITH_CLAIM = Set.of("violated", "not-inductive");
 
@@ -25,11 +34,16 @@ public record ExpectedProofVerdict(String verdictLabel, Optional<String> failing
             throw OptionException.invalidValue(
                     "--expect",
                     text,
-                    "proved, conditional, violated[:CLAIM], not-inductive[:CLAIM], unknown or"
-                            + " unsupported");
+                    "proved, proved-assuming-contracts, conditional, violated[:CLAIM],"
+                            + " broken-contract, not-inductive[:CLAIM], unknown or unsupported");
         }
         return new ExpectedProofVerdict(
                 labelAndClaim[0], namesClaim ? Optional.of(labelAndClaim[1]) : Optional.empty());
+    }
+
+    /// Omits the part of a theorem that is declared to assume contracts, if `proved` is expected.
+    public ProofRequest restrict(ProofRequest request) {
+        return verdictLabel.equals("proved") ? request.withoutConditionalClaims() : request;
     }
 
     public boolean isMetBy(ProofOutcome outcome) {

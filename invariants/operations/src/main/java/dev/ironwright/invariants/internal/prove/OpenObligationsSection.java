@@ -141,6 +141,13 @@ record OpenObligationsSection(
 
     /// Returns the next step after a failure for which no step is known to break a claim.
     static String adviceFor(ProofFindings.Failure failure) {
+        if (failure.dependsOnOpaqueCode()
+                && failure.counterexample().filter(SolverCounterexample::isConfirmed).isEmpty()) {
+            return "The solver knows the results of opaque code only from contracts. If the claim"
+                    + " depends on them, add a Contract, or a lemma that establishes its"
+                    + " precondition. Otherwise add a lemma that excludes the step, or try"
+                    + " another --seed.";
+        }
         var action = failure.obligation().actionName();
         if (action.isEmpty()) {
             return "This may be false at other bounds, and lemmas cannot help. Search at the bounds"

@@ -44,7 +44,14 @@ public record ProofCaveats(
                                 !Model.isProofOnly(it.record())
                                         || report.findings().theorem().contains(it));
         var names = Values.map(mainClaims.isEmpty() ? provedClaims : mainClaims, ClaimType::name);
+        var sampled =
+                check.verdict() instanceof Verdict.Holds
+                        ? List.<String>of()
+                        : report.findings().sampledClaims();
         return CheckWarnings.of(check).stream()
+                .filter(it ->
+                        it.kind() != CheckWarnings.Kind.NEVER_ASKED
+                                || !sampled.contains(it.subjectName()))
                 .filter(it -> VACUITY_KINDS.contains(it.kind()))
                 .map(CheckWarnings.Warning::subjectName)
                 .filter(names::contains)

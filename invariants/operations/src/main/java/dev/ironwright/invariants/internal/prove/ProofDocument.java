@@ -30,13 +30,14 @@ import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /// Builds the report of a proof: its scope and assumptions, or the reason why it failed.
 public record ProofDocument(
         ProofReport proofReport, Loaded loadedModel, Optional<ProofInference> inference) {
+
+    private static final int MAX_REPEATED_BOUNDS = 10;
 
     public ProofDocument(ProofReport proofReport, Loaded loadedModel) {
         this(proofReport, loadedModel, Optional.empty());
@@ -95,8 +96,9 @@ public record ProofDocument(
         switch (proofReport.outcome()) {
             case ProofOutcome.Proved _ ->
                     new ProvedSection(proofReport, loadedModel.sources()).addTo(out);
-            case ProofOutcome.Conditional(var _, var assumedNames) -> {
+            case ProofOutcome.Conditional(var _, var assumedNames, var contractNames) -> {
                 out.addItems("Assumed without proof", assumedNames);
+                out.addItems("Contracts assumed without tests", contractNames);
                 addDroppedLemmas(out);
             }
             case ProofOutcome.Violated(var obligation, var search) -> {
@@ -108,7 +110,7 @@ public record ProofDocument(
                 }
                 new CounterexampleWriter(search.instance(), loadedModel.sources(), out)
                         .addCounterexample(search, false);
-                warnAboutExceededMaximums(search.instance(), out);
+                new ExceededMaximums(loadedModel).addWarnings(search.instance(), out);
             }
             case ProofOutcome.NotInductive(var obligation, var instance, var _, var induction) -> {
                 if (obligations.failures().stream().anyMatch(ProofFindings.Failure::breaksClaim)) {
@@ -120,15 +122,16 @@ public record ProofDocument(
                 } else {
                     addCounterexampleToInduction(obligation, induction.orElseThrow(), out);
                 }
-                warnAboutExceededMaximums(instance, out);
+                new ExceededMaximums(loadedModel).addWarnings(instance, out);
                 addDroppedLemmas(out);
             }
             case ProofOutcome.Undecided undecided -> {
                 obligations.addCounterexamples();
                 new LivenessSection(proofReport.findings()).addFailure(failuresOut);
-                addUndecided(undecided, !showsFailures, out);
+                new UndecidedSection(proofReport, undecided).addTo(out, !showsFailures);
                 addDroppedLemmas(out);
             }
+            case ProofOutcome.BrokenContract _ -> addContractLocation(out);
             case ProofOutcome.Unsupported first -> addUnsupported(first, out);
             case ProofOutcome.SolverUnavailable(var reason) -> out.addText(reason);
         }
@@ -152,13 +155,13 @@ public record ProofDocument(
                                     ? "in the first "
                                             + formatCount(check.census().distinct(), "state")
                                     : "in a check";
+                    boolean hasManyBounds =
+                            ModelDescriptions.boundValues(check.instance()).size()
+                                    > MAX_REPEATED_BOUNDS;
+                    var bounds =
+                            hasManyBounds ? " at small bounds" : boundsPhrase(check.instance());
                     checkWarnings()
-                            .forEach(it ->
-                                    out.addWarning(
-                                            scope
-                                                    + boundsPhrase(check.instance())
-                                                    + ", "
-                                                    + it.text()));
+                            .forEach(it -> out.addWarning(scope + bounds + ", " + it.text()));
                 });
     }
 
@@ -185,6 +188,12 @@ public record ProofDocument(
                     }
                 });
         return warnings;
+    }
+
+    private void addContractLocation(DocumentBuilder out) {
+        unsupportedLocation()
+                .map(it -> it.file().name() + ":" + it.firstLine())
+                .ifPresent(it -> out.addText("The contract is at " + it + "."));
     }
 
     private void addUnsupported(ProofOutcome.Unsupported first, DocumentBuilder out) {
@@ -214,8 +223,11 @@ public record ProofDocument(
                         unsupported.remedy().map(text -> " " + text).orElse(""));
     }
 
-    /// Returns the first line that the prover could not translate, if there is one.
+    /// Returns a broken contract, or the first line that the prover could not translate.
     public Optional<Span> unsupportedLocation() {
+        if (proofReport.outcome() instanceof ProofOutcome.BrokenContract broken) {
+            return loadedModel.sources().locate(broken.contract());
+        }
         return proofReport.outcome() instanceof ProofOutcome.Unsupported it
                 ? locationOf(it)
                 : Optional.empty();
@@ -256,56 +268,16 @@ public record ProofDocument(
                         out);
     }
 
-    /// Warns if a counterexample has bounds that the other commands reject.
-    private void warnAboutExceededMaximums(Instance instance, DocumentBuilder out) {
-        var valuesByBound = ModelDescriptions.boundValues(instance);
-        for (var bound : ProofAttempt.boundsWithMaximum(loadedModel.model())) {
-            if (exceedsMaximum(valuesByBound.getOrDefault(bound.name(), List.of()), bound.max())) {
-                out.addWarning(
-                        ("%1$s exceeds its @Range maximum of %2$d in this counterexample. If the"
-                                        + " protocol relies on that maximum, assume it with"
-                                        + " --keep-maximum %1$s")
-                                .formatted(bound.name(), bound.max()));
-            }
-        }
-    }
-
-    private static boolean exceedsMaximum(Object boundValue, long maximum) {
-        return boundValue instanceof Collection<?> elements
-                ? elements.stream().anyMatch(element -> exceedsMaximum(element, maximum))
-                : boundValue instanceof Number number && number.longValue() > maximum;
-    }
-
-    private static void addUndecided(
-            ProofOutcome.Undecided undecided, boolean isBrief, DocumentBuilder out) {
-
-        if (!undecided.searchedInstances().isEmpty()) {
-            var searchedBounds =
-                    undecided.searchedInstances().stream()
-                            .map(ProofDocument::formatBounds)
-                            .filter(bounds -> !bounds.isEmpty())
-                            .distinct()
-                            .toList();
-            out.addText(
-                    "Short searches found no counterexample"
-                            + (searchedBounds.isEmpty() ? "." : " at these bounds:"));
-            if (isBrief) {
-                out.addItems("", searchedBounds);
-            } else {
-                searchedBounds.forEach(out::addDetail);
-            }
-            var instance = undecided.searchedInstances().getFirst();
-            if (PacketOrder.isIgnoredIn(instance)) {
-                out.addText(PacketOrder.advice(instance));
-            }
-        }
-    }
-
     public Sentence verdictSentence() {
         return switch (proofReport.outcome()) {
-            case ProofOutcome.Proved _ -> SourceWarnings.of(loadedModel).qualify(provedSentence());
+            case ProofOutcome.Proved(var tested) ->
+                    SourceWarnings.of(loadedModel).qualify(provedSentence(tested.size()));
+            case ProofOutcome.BrokenContract(var contract, var problem, var remedy) ->
+                    Sentence.bad(
+                            "Broken contract: ",
+                            "%s %s. %s".formatted(contract.getSimpleName(), problem, remedy));
             case ProofOutcome.Violated(var _, var search) -> describeViolation(search);
-            case ProofOutcome.Conditional(var claimNames, var assumedNames) ->
+            case ProofOutcome.Conditional(var claimNames, var assumedNames, var _) ->
                     Sentence.caution(
                             "Conditional: ",
                             "the obligations of %s hold, with %s assumed. This is not a proof; run prove without --assume-lemmas for one."
@@ -322,7 +294,8 @@ public record ProofDocument(
                                     + " true. "
                                     + inductionAdvice(instance));
             case ProofOutcome.Undecided undecided ->
-                    Sentence.caution("Unknown: ", describeUndecided(undecided));
+                    Sentence.caution(
+                            "Unknown: ", new UndecidedSection(proofReport, undecided).describe());
             case ProofOutcome.Unsupported it ->
                     Sentence.caution(
                             "Unsupported: ", describeUnsupported(it, "prove does not support "));
@@ -334,15 +307,23 @@ public record ProofDocument(
         };
     }
 
-    private Sentence provedSentence() {
+    private Sentence provedSentence(int testedCount) {
         var caveats = ProofCaveats.of(proofReport);
         var text =
                 describeProof()
+                        + describeUnconditional()
                         + new LivenessSection(proofReport.findings()).caveats()
                         + caveats.sentences();
-        return caveats.needAttention()
-                ? Sentence.caution("Proved: ", text)
+        return caveats.needAttention() || testedCount > 0
+                ? Sentence.caution("Proved" + ContractsSection.qualifier(testedCount) + ": ", text)
                 : Sentence.good("Proved: ", text);
+    }
+
+    private String describeUnconditional() {
+        int count = proofReport.unconditionalClaims().size();
+        return count == 0 || count == proofReport.provedClaims().size()
+                ? ""
+                : " No contract is assumed for %s.".formatted(formatCount(count, "claim"));
     }
 
     private String inductionAdvice(Instance instance) {
@@ -393,37 +374,12 @@ public record ProofDocument(
                 headline.text().replaceFirst("\\.$", "") + boundsPhrase(search.instance()) + ".");
     }
 
-    private String describeUndecided(ProofOutcome.Undecided undecided) {
-        return switch (undecided.cause()) {
-            case SOLVER ->
-                    "the solver could not prove %s. %s"
-                            .formatted(
-                                    undecided
-                                            .obligation()
-                                            .map(it -> "that " + it.description())
-                                            .orElse("the claims"),
-                                    proofReport
-                                            .findings()
-                                            .livenessFailure()
-                                            .map(ProofFindings.LivenessFailure::advice)
-                                            .orElseGet(() ->
-                                                    OpenObligationsSection.adviceFor(
-                                                            proofReport
-                                                                    .findings()
-                                                                    .failures()
-                                                                    .getFirst())));
-            case TIME_LIMIT ->
-                    "the time limit expired, so nothing was proved. Increase --max-time.";
-            case CANCELLED -> "the proof was cancelled, so nothing was proved.";
-        };
-    }
-
     static String boundsPhrase(Instance instance) {
         var boundsText = formatBounds(instance);
         return boundsText.isEmpty() ? "" : " at " + boundsText;
     }
 
-    private static String formatBounds(Instance instance) {
+    static String formatBounds(Instance instance) {
         return ModelDescriptions.formatBounds(ModelDescriptions.boundValues(instance));
     }
 }

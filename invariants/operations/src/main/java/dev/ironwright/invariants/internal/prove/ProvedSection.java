@@ -3,18 +3,26 @@ package dev.ironwright.invariants.internal.prove;
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
 
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /// The part of a report that states what is proved, and under which assumptions.
 public record ProvedSection(ProofReport proofReport, Sources sources) {
     private static final int MAX_LISTED_ITEMS = 10;
+    private static final Pattern LONG_LIST =
+            Pattern.compile("(: [\\w.]+, [\\w.]+)(?:, [\\w.]+){6,}\\.");
+    private static final Pattern UNRESTRICTED = Pattern.compile("any \\S+|\\S+ >= -?\\d");
 
     /// Returns the conditions on the bounds as a phrase, which refers to a list if there are many.
     public static String summaryOf(List<String> parameters) {
@@ -23,18 +31,77 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
                 : TextFormat.joinWithAnd(parameters);
     }
 
+    static String commentOf(Class<?> type, Sources sources) {
+        return sources.doc(type).orElse("").strip().replaceAll("\\s+", " ");
+    }
+
+    private void addTheorem(DocumentBuilder out) {
+        var groups =
+                Multimaps.index(
+                        proofReport.findings().theorem(),
+                        it -> proofReport.testedContractsOf(it.name()).isEmpty());
+        groups.asMap()
+                .forEach((isUnconditional, claims) -> {
+                    out.addHeading(
+                            isUnconditional ? "Theorem" : "Theorem, assuming tested contracts");
+                    for (var claim : claims) {
+                        var comment = commentOf(claim.record(), sources);
+                        out.addText(claim.name() + (comment.isEmpty() ? "" : ": " + comment));
+                    }
+                });
+    }
+
+    private void addClaims(String heading, DocumentBuilder out) {
+        var groups =
+                Multimaps.index(
+                        proofReport.provedClaims(), it -> proofReport.testedContractsOf(it).size());
+        new TreeMap<>(groups.asMap())
+                .forEach((count, names) -> {
+                    out.addHeading(heading + ContractsSection.qualifier(count));
+                    out.addItems("", List.copyOf(names));
+                });
+    }
+
+    private ContractsSection contracts() {
+        return new ContractsSection(proofReport.findings().contracts(), sources);
+    }
+
+    /// Adds only the main claims and their assumptions.
+    void addBriefly(DocumentBuilder out) {
+        addTheorem(out);
+        var theorem = Values.map(proofReport.findings().theorem(), ClaimType::name);
+        var others =
+                Values.filter(
+                        proofReport.findings().requestedClaims(), it -> !theorem.contains(it));
+        if (!others.isEmpty()) {
+            out.addHeading("Proved claims");
+            out.addItems(
+                    "",
+                    Values.map(
+                            others,
+                            it ->
+                                    it
+                                            + ContractsSection.qualifier(
+                                                    proofReport.testedContractsOf(it).size())));
+        }
+        contracts().addTo(out, true);
+        out.addHeading("Assumptions");
+        if (proofReport.parameters().size() > MAX_LISTED_ITEMS) {
+            var restrictions =
+                    Values.filter(
+                            proofReport.parameters(), it -> !UNRESTRICTED.matcher(it).matches());
+            out.addItems(
+                    "Bounds",
+                    Values.append(restrictions, "otherwise any values from their minimums"));
+        }
+        var text = String.join(" ", proofReport.assumptions());
+        out.addText(LONG_LIST.matcher(text).replaceAll("$1 and others."));
+    }
+
     void addTo(DocumentBuilder out) {
-        if (!proofReport.findings().theorem().isEmpty()) {
-            out.addHeading("Theorem");
-        }
-        for (var claim : proofReport.findings().theorem()) {
-            var comment =
-                    sources.doc(claim.record())
-                            .map(it -> ": " + it.strip().replaceAll("\\s+", " "));
-            out.addText(claim.name() + comment.orElse(""));
-        }
-        out.addHeading("Proved claims");
-        out.addItems("", proofReport.provedClaims());
+        addTheorem(out);
+        addClaims("Proved claims", out);
+        contracts().addTo(out, false);
         new LivenessSection(proofReport.findings()).addArguments(out);
         if (!proofReport.generatedInvariants().isEmpty()) {
             out.addHeading("Generated invariants, also proved");
@@ -83,9 +150,9 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
 
     /// Adds the safety claims of a proof in which only liveness failed.
     void addAsPartialResult(DocumentBuilder out) {
-        out.addHeading("Safety claims that were proved");
-        out.addItems("", proofReport.provedClaims());
+        addClaims("Safety claims that were proved", out);
         out.addItems("Bounds", proofReport.parameters());
+        contracts().addTo(out, false);
         out.addHeading("Assumptions of the safety proof");
         proofReport.assumptions().forEach(out::addText);
     }

@@ -5,6 +5,7 @@ import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.prove.LivenessSection;
 import dev.ironwright.invariants.internal.prove.ProvedSection;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
@@ -96,15 +97,24 @@ public record ClaimEvidence(
                     report.assumptions().isEmpty()
                             ? List.<String>of()
                             : Values.prepend("The proof assumes:", report.assumptions());
+            var tested = Values.map(report.testedContractsOf(claimName), ContractUse::name);
+            if (!tested.isEmpty()) {
+                remarks =
+                        Values.prepend(
+                                "It rests on contracts that are only tested: "
+                                        + String.join(", ", tested)
+                                        + ".",
+                                remarks);
+            }
             return new ClaimStatus(
-                    ClaimVerdict.PROVED,
+                    tested.isEmpty() ? ClaimVerdict.PROVED : ClaimVerdict.PROVED_ASSUMING_CONTRACTS,
                     conditions
                             .replace(
                                     TextFormat.joinWithAnd(parameters),
                                     ProvedSection.summaryOf(parameters))
                             .strip(),
-                    String.join(
-                            " ", Values.prepend(sentence, Values.concat(remarks, assumptions))));
+                    String.join(" ", Values.prepend(sentence, Values.concat(remarks, assumptions))),
+                    tested.size());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.internal.status;
 
+import dev.ironwright.invariants.internal.prove.ContractsSection;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.Network;
@@ -9,7 +10,9 @@ import dev.ironwright.protocols.model.Instance;
 ///
 /// @param scope the bounds of a search or the conditions of a proof, such as `at hosts=3`
 /// @param explanation one or more sentences that explain the verdict
-public record ClaimStatus(ClaimVerdict verdict, String scope, String explanation) {
+/// @param contractCount the number of tested contracts that a proof assumes
+public record ClaimStatus(
+        ClaimVerdict verdict, String scope, String explanation, int contractCount) {
 
     public static final ClaimStatus UNCHECKED =
             new ClaimStatus(ClaimVerdict.NOT_CHECKED, "", "This claim has not been checked yet.");
@@ -17,6 +20,17 @@ public record ClaimStatus(ClaimVerdict verdict, String scope, String explanation
     public static final ClaimStatus NOT_APPLICABLE =
             new ClaimStatus(
                     ClaimVerdict.NOT_CHECKED, "", "This claim does not apply within these bounds.");
+
+    public ClaimStatus(ClaimVerdict verdict, String scope, String explanation) {
+        this(verdict, scope, explanation, 0);
+    }
+
+    /// Returns the verdict's display text, with the number of assumed contracts.
+    public String label() {
+        return contractCount == 0
+                ? verdict.label()
+                : "proved" + ContractsSection.qualifier(contractCount);
+    }
 
     /// Returns the status that one search establishes.
     public static ClaimStatus of(String claimName, LivenessReport search) {
@@ -40,6 +54,6 @@ public record ClaimStatus(ClaimVerdict verdict, String scope, String explanation
 
     /// Returns the verdict and its scope, such as `violated at hosts=5`.
     public String summary() {
-        return (verdict.label() + " " + scope).strip();
+        return (label() + " " + scope).strip();
     }
 }

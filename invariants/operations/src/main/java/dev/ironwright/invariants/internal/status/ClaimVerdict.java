@@ -3,6 +3,7 @@ package dev.ironwright.invariants.internal.status;
 /// The verdict on one claim. An incomplete search never yields [#HOLDS].
 public enum ClaimVerdict {
     PROVED("proved"),
+    PROVED_ASSUMING_CONTRACTS("proved, assuming tested contracts"),
     HOLDS("holds"),
     REACHED("reached"),
     VIOLATED("violated"),
@@ -23,15 +24,21 @@ public enum ClaimVerdict {
         return label;
     }
 
+    /// Returns true if the claim is proved, perhaps assuming tested contracts.
+    public boolean isProved() {
+        return this == PROVED || this == PROVED_ASSUMING_CONTRACTS;
+    }
+
     public boolean isFailure() {
         return switch (this) {
             case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> true;
-            case PROVED, HOLDS, REACHED, VACUOUS, UNKNOWN, NOT_CHECKED -> false;
+            case PROVED, PROVED_ASSUMING_CONTRACTS, HOLDS, REACHED, VACUOUS, UNKNOWN, NOT_CHECKED ->
+                    false;
         };
     }
 
     /// Returns true if the claim is proved or holds non-vacuously, or the goal is reached.
     public boolean isSuccess() {
-        return this == PROVED || this == HOLDS || this == REACHED;
+        return isProved() || this == HOLDS || this == REACHED;
     }
 }

@@ -44,7 +44,14 @@ public record SearchedClaim(String name, LivenessReport search) {
                 switch (verdict) {
                     case HOLDS, VACUOUS, NOT_REACHED ->
                             new VerdictSentence(search.report()).sampledSymmetryNote();
-                    case PROVED, REACHED, VIOLATED, BROKEN_CHAIN, UNKNOWN, NOT_CHECKED -> "";
+                    case PROVED,
+                            PROVED_ASSUMING_CONTRACTS,
+                            REACHED,
+                            VIOLATED,
+                            BROKEN_CHAIN,
+                            UNKNOWN,
+                            NOT_CHECKED ->
+                            "";
                 };
         return new ClaimStatus(
                 verdict, ClaimStatus.scopeOf(search.report().instance()), explanation + note);

@@ -238,10 +238,10 @@ public final class SummaryBuilder {
                 switch (verdict) {
                     case PROVED, HOLDS, REACHED -> Severity.GOOD;
                     case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> Severity.BAD;
-                    case VACUOUS -> Severity.CAUTION;
+                    case VACUOUS, PROVED_ASSUMING_CONTRACTS -> Severity.CAUTION;
                     case UNKNOWN, NOT_CHECKED -> Severity.NEUTRAL;
                 };
-        var label = verdict == ClaimVerdict.HOLDS ? "holds within bounds" : verdict.label();
+        var label = verdict == ClaimVerdict.HOLDS ? "holds within bounds" : status.label();
         var sentence = new Sentence(severity, label, abbreviate(status.scope()));
         return new ModelSummary.ClaimLine(
                 claim,

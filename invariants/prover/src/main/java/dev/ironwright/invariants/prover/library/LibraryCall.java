@@ -73,13 +73,13 @@ public record LibraryCall(String owner, String name, List<Value> arguments, Orde
     }
 
     UnsupportedConstructException unsupported() {
-        boolean isSum = owner.endsWith("Stream") && (name.equals("sum") || name.equals("reduce"));
+        boolean isSum = owner.endsWith("Stream") && name.equals("reduce");
         return new UnsupportedConstructException(
                 "the method " + owner + "." + name,
                 isSum
-                        ? "To count elements, use size() or filter(...).count(). Keep any other"
-                                + " total in a field that the actions update."
-                        : "If the proof does not depend on the result, move the call to an @Opaque"
-                                + " method.");
+                        ? "Use count(), sum(), min() or max(), or move the call to an @Opaque"
+                                + " method."
+                        : "You can move the call to an @Opaque method, and state what the proof"
+                                + " needs of it in a Contract.");
     }
 }

@@ -3,12 +3,17 @@ package dev.ironwright.invariants.prover.library;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Subsets;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 
 /// The operations of the modelling API's `Values` on sets and lists.
 final class ValuesMethods {
+    /// `Values.subsets` throws for more elements.
+    private static final int MAX_SUBSET_ELEMENTS = 20;
+
     private ValuesMethods() {}
 
     static Value callStatic(LibraryCall call) {
@@ -43,12 +48,20 @@ final class ValuesMethods {
                                     ModellingMethods.isInstance(
                                             element, call.argument(1).payloadAs(Class.class)));
             case "put/3", "remove/2", "restrict/2", "mapOf/2" -> MapMethods.callStatic(call);
-            case "subsets/1" ->
-                    throw new UnsupportedConstructException(
-                            "the subsets of a collection",
-                            "Count the elements that qualify, or give the action a Set parameter.");
+            case "subsets/1" -> subsets(call.collection(0));
             default -> throw call.unsupported();
         };
+    }
+
+    /// The subsets have neither positions nor a count, because the list may repeat elements.
+    private static Value subsets(SymbolicCollection list) {
+        if (!list.isOrdered()) {
+            throw new UnsupportedConstructException(
+                    "the subsets of a set or a filtered list",
+                    "Take the subsets of a List, such as a range, and filter those.");
+        }
+        Failures.failIf(Terms.less(Term.number(MAX_SUBSET_ELEMENTS), list.size()));
+        return SymbolicCollection.setOf(Subsets.of(list)::anyMatch).asList();
     }
 
     private static Value removeAt(SymbolicCollection list, Term removedIndex) {

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Replaces the aggregates `size` and `least` by uninterpreted functions, about which
+/// Replaces the aggregates `size`, `least` and `sum` by uninterpreted functions, about which
 /// [AggregateAxioms] states facts.
 public final class Aggregates {
 
@@ -65,7 +65,7 @@ public final class Aggregates {
     }
 
     private static boolean isAggregate(Term term) {
-        return term.is(Operator.SIZE) || term.is(Operator.LEAST);
+        return term.is(Operator.SIZE) || term.is(Operator.LEAST) || term.is(Operator.SUM);
     }
 
     /// Returns the formula with functions in place of its aggregates.

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -156,7 +157,7 @@ public final class Grounding {
             case TRUE, FALSE, NUMBER -> term;
             case VARIABLE -> Objects.requireNonNull(values.get(term.value()));
             case FUNCTION -> apply(term.withArguments(expandArguments(term, values)));
-            case EXISTS, SIZE, LEAST -> {
+            case EXISTS, SIZE, LEAST, SUM -> {
                 var occurrence =
                         new Occurrence(
                                 term,
@@ -241,7 +242,9 @@ public final class Grounding {
         }
         var elements = new ArrayList<Element>();
         collect(term.argument(0), values, Terms.TRUE, elements);
-        return term.is(Operator.SIZE) ? sizeOf(elements) : leastOf(elements);
+        return term.is(Operator.LEAST)
+                ? leastOf(elements)
+                : sumOf(elements, term.is(Operator.SUM) ? List::getLast : _ -> Terms.ONE);
     }
 
     /// Visits the possible values of a quantifier's variables, each with its guard.
@@ -301,8 +304,8 @@ public final class Grounding {
         }
     }
 
-    private Term sizeOf(List<Element> elements) {
-        var size = Terms.ZERO;
+    private Term sumOf(List<Element> elements, Function<List<Term>, Term> summand) {
+        var sum = Terms.ZERO;
         for (int i = 0; i < elements.size(); i++) {
             var element = elements.get(i);
             var repetitions = new ArrayList<Term>();
@@ -312,9 +315,12 @@ public final class Grounding {
                         Terms.and(earlier.condition, Terms.equal(earlier.tuple, element.tuple)));
             }
             var isNew = Terms.and(element.condition, Terms.not(Terms.or(repetitions)));
-            size = Terms.plus(size, Terms.indicator(isNew));
+            sum =
+                    Terms.plus(
+                            sum,
+                            Terms.conditional(isNew, summand.apply(element.tuple), Terms.ZERO));
         }
-        return size;
+        return sum;
     }
 
     private Term leastOf(List<Element> elements) {

@@ -37,6 +37,8 @@ public enum Operator {
     SIZE("size"),
     /// `(least body)` is the least integer that the body yields, or -1 if it yields none.
     LEAST("least"),
+    /// `(sum body)` adds up the last values of the distinct tuples that the body yields.
+    SUM("sum"),
     /// Contributes its arguments, as a tuple, to the enclosing aggregate.
     YIELD("yield");
 

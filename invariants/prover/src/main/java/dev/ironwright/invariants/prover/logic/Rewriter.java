@@ -80,6 +80,7 @@ public final class Rewriter {
             case PLUS -> Terms.plus(arguments.get(0), arguments.get(1));
             case BELOW -> Terms.below(arguments.get(0), arguments.get(1));
             case SIZE -> Terms.size(arguments.get(0));
+            case SUM -> Terms.sum(arguments.get(0));
             case LEAST -> Terms.least(arguments.get(0));
             default -> term.withArguments(arguments);
         };

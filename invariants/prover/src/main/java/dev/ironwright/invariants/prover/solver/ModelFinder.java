@@ -7,6 +7,7 @@ import dev.ironwright.invariants.prover.logic.SmtLib;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.invariants.prover.value.UnknownCalls;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -21,10 +23,12 @@ import java.util.function.ToLongFunction;
 ///
 /// @param vocabulary a formula that quantifies over all relations of a state
 /// @param preferences conditions without quantifiers that a model should satisfy if it can
+/// @param isBrief whether only the smallest scope is searched, with little work
 public record ModelFinder(
         Term vocabulary,
         List<Term> preferences,
         Map<String, ToLongFunction<List<Long>>> computedFunctions,
+        boolean isBrief,
         BooleanSupplier shouldStop) {
     private static final int RESOURCE_LIMIT = 10_000_000;
     private static final int QUICK_RESOURCE_LIMIT = 500_000;
@@ -34,7 +38,11 @@ public record ModelFinder(
 
     /// Returns true if a short search finds a model.
     boolean findsQuickly(List<Term> formulas) {
-        return Grounding.of(formulas, vocabulary, QUICK_SCOPE, computedFunctions)
+        return Grounding.of(
+                        formulas,
+                        vocabulary,
+                        isBrief ? SCOPES.getFirst() : QUICK_SCOPE,
+                        computedFunctions)
                 .map(it -> SmtLib.script(it.assertions(), SmtLib.Triggers.AUTOMATIC))
                 .filter(script ->
                         Z3.check(script, new Z3.Options(QUICK_RESOURCE_LIMIT), shouldStop)
@@ -42,13 +50,36 @@ public record ModelFinder(
                 .isPresent();
     }
 
+    /// Passes a model to the visitor, if a short search finds one.
+    public void visitSmallModel(Term formula, Consumer<Interpretation> visitor) {
+        Grounding.of(List.of(formula), vocabulary, QUICK_SCOPE, computedFunctions)
+                .ifPresent(grounding ->
+                        solve(
+                                grounding,
+                                QUICK_RESOURCE_LIMIT,
+                                model -> {
+                                    visitor.accept(model);
+                                    return Optional.empty();
+                                }));
+    }
+
     /// Returns the reader's first result. It is given at most one model for each scope.
     public <T> Optional<T> find(List<Term> formulas, Function<Interpretation, Optional<T>> reader) {
-        for (var scope : SCOPES) {
+        // The largest scope is costly, and is no more likely to give opaque code its real results.
+        boolean hasCalls =
+                formulas.stream()
+                        .anyMatch(formula ->
+                                formula.anySubterm(it -> UnknownCalls.isCallFunction(it.name())));
+        int count = isBrief ? 1 : SCOPES.size() - (hasCalls ? 1 : 0);
+        for (var scope : SCOPES.subList(0, count)) {
             Translation.checkDeadline();
             var result =
                     Grounding.of(formulas, vocabulary, scope, computedFunctions)
-                            .flatMap(it -> solve(it, reader));
+                            .flatMap(it ->
+                                    solve(
+                                            it,
+                                            isBrief ? QUICK_RESOURCE_LIMIT : RESOURCE_LIMIT,
+                                            reader));
             if (result.isPresent()) {
                 return result;
             }
@@ -57,7 +88,7 @@ public record ModelFinder(
     }
 
     private <T> Optional<T> solve(
-            Grounding grounding, Function<Interpretation, Optional<T>> reader) {
+            Grounding grounding, int resourceLimit, Function<Interpretation, Optional<T>> reader) {
         var assertions = new ArrayList<>(grounding.assertions());
         var names = new ArrayList<String>();
         for (var preference : Values.concat(preferences, grounding.preferences())) {
@@ -70,7 +101,7 @@ public record ModelFinder(
             return Z3.solve(
                     script,
                     names,
-                    RESOURCE_LIMIT,
+                    resourceLimit,
                     shouldStop,
                     model -> reader.apply(grounding.interpret(model)));
         } catch (ArithmeticException _) {

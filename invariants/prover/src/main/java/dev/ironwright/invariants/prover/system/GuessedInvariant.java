@@ -41,4 +41,10 @@ public record GuessedInvariant(
                 invariant -> invariant.role.ifPresent(role -> roles.put(invariant.path, role)));
         return roles;
     }
+
+    /// Sets of premises are built for every obligation, so hashing must be cheap.
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
 }

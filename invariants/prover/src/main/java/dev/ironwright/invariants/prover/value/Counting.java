@@ -15,9 +15,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
 /// Expresses the sizes of derived collections by aggregates.
 final class Counting {
+    private static final int MAX_UNROLLED_TERMS = 32;
+
     private Counting() {}
 
     /// Returns the body of an aggregate over the elements that satisfy a condition.
@@ -91,6 +94,32 @@ final class Counting {
             }
         }
         return fixed.containsAll(columns);
+    }
+
+    /// Adds up integers: by position if that is known, and otherwise each copy of each value.
+    static Term sum(SymbolicCollection numbers) {
+        if (numbers.isOrdered()
+                && numbers.size().isNumber()
+                && numbers.size().value() <= MAX_UNROLLED_TERMS) {
+            return LongStream.range(0, numbers.size().value())
+                    .mapToObj(i -> numbers.elementAt(Term.number(i)).term())
+                    .reduce(Terms.ZERO, Terms::plus);
+        }
+        if (numbers.isOrdered()) {
+            return Terms.sum(
+                    SymbolicCollection.indices(numbers.size())
+                            .anyMatch(it ->
+                                    Terms.yieldTuple(
+                                            List.of(
+                                                    it.term(),
+                                                    numbers.elementAt(it.term()).term()))));
+        }
+        return Terms.sum(
+                numbers.anyMatch(number -> {
+                    var copies = numbers.count(it -> Terms.equal(it.term(), number.term()));
+                    return SymbolicCollection.indices(copies)
+                            .anyMatch(it -> Terms.yieldTuple(List.of(it.term(), number.term())));
+                }));
     }
 
     /// Adds up a count for each element.

@@ -1,0 +1,2 @@
+/// A model with a tested contract.
+package dev.ironwright.junit.dial;

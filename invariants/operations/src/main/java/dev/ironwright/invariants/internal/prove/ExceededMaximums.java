@@ -1,0 +1,33 @@
+package dev.ironwright.invariants.internal.prove;
+
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.Instance;
+
+import java.util.Collection;
+import java.util.List;
+
+/// Finds the bounds of a counterexample that exceed their `@Range` maximum.
+record ExceededMaximums(Loaded loadedModel) {
+
+    /// Warns if a counterexample has bounds that the other commands reject.
+    void addWarnings(Instance instance, DocumentBuilder out) {
+        var valuesByBound = ModelDescriptions.boundValues(instance);
+        for (var bound : ProofAttempt.boundsWithMaximum(loadedModel.model())) {
+            if (exceedsMaximum(valuesByBound.getOrDefault(bound.name(), List.of()), bound.max())) {
+                out.addWarning(
+                        ("%1$s exceeds its @Range maximum of %2$d in this counterexample. If the"
+                                        + " protocol relies on that maximum, assume it with"
+                                        + " --keep-maximum %1$s")
+                                .formatted(bound.name(), bound.max()));
+            }
+        }
+    }
+
+    private static boolean exceedsMaximum(Object boundValue, long maximum) {
+        return boundValue instanceof Collection<?> elements
+                ? elements.stream().anyMatch(element -> exceedsMaximum(element, maximum))
+                : boundValue instanceof Number number && number.longValue() > maximum;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.ironwright.invariants.internal.prove;
+
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.invariants.report.text.DocumentTextRenderer;
+import dev.ironwright.protocols.Values;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Fits the report of a proof to a terminal.
+public record TerminalProofReport(ProofDocument document) {
+    private static final int SCREEN_LINES = 40;
+    private static final int MAX_SHOWN_WARNINGS = 3;
+
+    /// Returns the report. A long one is shortened, unless details are requested.
+    public ReportDocument build(boolean hasDetails) {
+        var full = document.fullReport();
+        boolean fits =
+                full.warnings().size() <= MAX_SHOWN_WARNINGS
+                        && DocumentTextRenderer.UNCOLOURED.renderLines(full).size() <= SCREEN_LINES;
+        var report = hasDetails || fits ? full : shortened(full);
+        return new ReportDocument(report.body(), report.warnings(), conclusion());
+    }
+
+    /// A status that names contracts goes last, on a line of its own.
+    private List<Sentence> conclusion() {
+        var verdict = document.verdictSentence();
+        return document.proofReport().outcome() instanceof ProofOutcome.Proved(var tested)
+                        && !tested.isEmpty()
+                ? List.of(
+                        new Sentence(Severity.NEUTRAL, "", verdict.text()),
+                        Sentence.caution(
+                                "Proved" + ContractsSection.qualifier(tested.size()) + ".", ""))
+                : List.of(verdict);
+    }
+
+    private ReportDocument shortened(ReportDocument full) {
+        var proof = document.proofReport();
+        var out = new DocumentBuilder();
+        var omitted = new ArrayList<String>();
+        if (proof.isProved()
+                && document.inference().isEmpty()
+                && proof.findings().livenessProofs().isEmpty()) {
+            new ProvedSection(proof, document.loadedModel().sources()).addBriefly(out);
+            omitted.addAll(List.of("all claims", "the trusted parts"));
+        } else {
+            full.body().forEach(out::add);
+        }
+        // An incomplete check warns of everything that it did not reach.
+        int count = document.checkWarnings().size();
+        var warnings = full.warnings();
+        if (count > MAX_SHOWN_WARNINGS && !ProofCaveats.of(proof).isCheckComplete()) {
+            warnings =
+                    Values.filter(
+                            warnings,
+                            warning ->
+                                    document.checkWarnings().stream()
+                                            .noneMatch(it ->
+                                                    warning.text().endsWith(it.text() + ".")));
+            omitted.add(count + " warnings of an incomplete check");
+        }
+        if (!omitted.isEmpty()) {
+            out.addGap();
+            out.addText("--details lists " + TextFormat.joinWithAnd(omitted) + ".");
+        }
+        return new ReportDocument(out.build().body(), warnings, full.conclusion());
+    }
+}

@@ -1,0 +1,65 @@
+package dev.ironwright.invariants.internal.prove;
+
+import dev.ironwright.invariants.internal.induct.PacketOrder;
+import dev.ironwright.invariants.prover.ContractUse;
+import dev.ironwright.invariants.prover.ProofFindings;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
+import dev.ironwright.protocols.Values;
+
+/// The part of a report that explains why there is neither a proof nor a counterexample.
+record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecided) {
+
+    void addTo(DocumentBuilder out, boolean isBrief) {
+        out.addItems(
+                "Contracts that passed their tests",
+                Values.map(proofReport.findings().contracts(), ContractUse::name));
+
+        if (!undecided.searchedInstances().isEmpty()) {
+            var searchedBounds =
+                    undecided.searchedInstances().stream()
+                            .map(ProofDocument::formatBounds)
+                            .filter(bounds -> !bounds.isEmpty())
+                            .distinct()
+                            .toList();
+            out.addText(
+                    "Short searches found no counterexample"
+                            + (searchedBounds.isEmpty() ? "." : " at these bounds:"));
+            if (isBrief) {
+                out.addItems("", searchedBounds);
+            } else {
+                searchedBounds.forEach(out::addDetail);
+            }
+            var instance = undecided.searchedInstances().getFirst();
+            if (PacketOrder.isIgnoredIn(instance)) {
+                out.addText(PacketOrder.advice(instance));
+            }
+        }
+    }
+
+    String describe() {
+        return switch (undecided.cause()) {
+            case SOLVER ->
+                    "the solver could not prove %s. %s"
+                            .formatted(
+                                    undecided
+                                            .obligation()
+                                            .map(it -> "that " + it.description())
+                                            .orElse("the claims"),
+                                    proofReport
+                                            .findings()
+                                            .livenessFailure()
+                                            .map(ProofFindings.LivenessFailure::advice)
+                                            .orElseGet(() ->
+                                                    OpenObligationsSection.adviceFor(
+                                                            proofReport
+                                                                    .findings()
+                                                                    .failures()
+                                                                    .getFirst())));
+            case TIME_LIMIT ->
+                    "the time limit expired, so nothing was proved. Increase --max-time.";
+            case CANCELLED -> "the proof was cancelled, so nothing was proved.";
+        };
+    }
+}

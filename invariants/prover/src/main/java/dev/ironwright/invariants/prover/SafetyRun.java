@@ -1,0 +1,111 @@
+package dev.ironwright.invariants.prover;
+
+import dev.ironwright.invariants.prover.solver.ModelFinder;
+import dev.ironwright.invariants.prover.system.GuessedInvariant;
+import dev.ironwright.invariants.prover.system.InvariantCandidates;
+import dev.ironwright.invariants.prover.system.SymbolicClaim;
+import dev.ironwright.invariants.prover.validation.CounterexampleReader;
+import dev.ironwright.invariants.prover.validation.Samples;
+import dev.ironwright.protocols.Values;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Attempts the obligations of the safety claims, and explains a failure.
+record SafetyRun(
+        TranslatedModel translated,
+        ProofSearch search,
+        FailureAnalysis analysis,
+        CounterexampleSearch counterexamples) {
+
+    /// Returns a search with the guesses and lemmas that hold in the samples.
+    ///
+    /// @param omittedClaims receives the other lemmas
+    static ProofSearch searchFor(
+            TranslatedModel translated,
+            Samples samples,
+            Obligations obligations,
+            Map<String, String> omittedClaims) {
+        boolean isPlanned = translated.plans().cover(translated.selection().allRequiredClaims());
+        List<List<GuessedInvariant>> candidates =
+                translated.plans().allowsGuesses()
+                        ? InvariantCandidates.of(translated.model().system(), !isPlanned)
+                        : List.of();
+        var guessGroups = Values.map(candidates, samples::plausible);
+        var requiredClaims =
+                Set.copyOf(
+                        Values.filter(
+                                translated.claims(),
+                                claim ->
+                                        translated
+                                                .selection()
+                                                .requiredClaims()
+                                                .contains(claim.type())));
+        var claims = new ArrayList<SymbolicClaim>();
+        for (var claim : translated.claims()) {
+            if (requiredClaims.contains(claim) || translated.isDraft() || samples.satisfy(claim)) {
+                claims.add(claim);
+            } else {
+                omittedClaims.put(claim.name(), ProofReport.FALSE_IN_SAMPLE);
+            }
+        }
+        return new ProofSearch(
+                obligations, claims, requiredClaims, guessGroups, translated.plans());
+    }
+
+    /// Returns true if all obligations hold. With a finder, it seeks a counterexample to each other.
+    boolean solve(Obligations obligations, Optional<ModelFinder> finder) {
+        Predicate<Obligations.Failure> onFailure =
+                failure -> {
+                    var reader =
+                            new CounterexampleReader(
+                                    translated.model(),
+                                    translated.sizes(),
+                                    obligations.state(),
+                                    search.claims(),
+                                    failure.premises());
+                    finder.ifPresentOrElse(
+                            it -> analysis.addExplained(failure, it, reader),
+                            () -> analysis.add(failure));
+                    return finder.isPresent() && !translated.isDraft();
+                };
+        return assumesLemmas() ? search.runAssumingLemmas(onFailure) : search.run(onFailure);
+    }
+
+    /// Returns the outcome for the open obligations.
+    ProofOutcome explain() {
+        var first = analysis.failures().getFirst();
+        if (translated.request().strategy().searches() == ProofRequest.Searches.ALL
+                && !translated.isDraft()) {
+            return counterexamples.explain(
+                    analysis, translated.selection().requiredClaims(), search.claims());
+        }
+        if (first.breaksClaim()) {
+            var instance = first.counterexample().orElseThrow().size().instance();
+            return new ProofOutcome.NotInductive(
+                    first.obligation(),
+                    instance,
+                    Set.of(first.obligation().claimName().orElseThrow()),
+                    Optional.empty());
+        }
+        return new ProofOutcome.Undecided(
+                ProofOutcome.Undecided.Cause.SOLVER, Optional.of(first.obligation()), List.of());
+    }
+
+    /// The solver assumes that opaque code does not fail, which a sampled execution may refute.
+    Optional<ProofOutcome> findBrokenAssumption(Samples samples) {
+        var claims = Values.map(search.claims(), SymbolicClaim::type);
+        boolean testsClaims =
+                !translated.model().system().opaqueNames().isEmpty() && !translated.isDraft();
+        return samples.firstError(testsClaims ? claims : List.of())
+                .map(error -> counterexamples.explain(error, claims));
+    }
+
+    private boolean assumesLemmas() {
+        return translated.request().strategy().assumesLemmas();
+    }
+}

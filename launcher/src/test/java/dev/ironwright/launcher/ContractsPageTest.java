@@ -1,0 +1,130 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonParser;
+
+import dev.ironwright.protocols.Values;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Follows the tutorial in `docs/contracts.md`.
+@Tag("integration")
+class ContractsPageTest {
+    private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\R(.*?)```");
+    private static final String STATUS = "proved-assuming-contracts";
+
+    @TempDir private Path folder;
+
+    private static String block(int index) throws IOException {
+        return JAVA_BLOCK
+                .matcher(Files.readString(Path.of("../docs/contracts.md")))
+                .results()
+                .toList()
+                .get(index)
+                .group(1);
+    }
+
+    private static String hidden() throws IOException {
+        return block(0).replace("static List", "@Opaque static List");
+    }
+
+    private static String withContract() throws IOException {
+        return hidden().replace("record Meet", block(1) + "record Meet");
+    }
+
+    private String run(int exit, String command, String source, String... options)
+            throws IOException {
+        var file = Files.writeString(folder.resolve("Roster.java"), source);
+        var run =
+                Run.of(
+                        Values.concat(List.of(command, file.toString()), List.of(options))
+                                .toArray(String[]::new));
+        assertEquals(exit, run.exit(), run.out() + run.err());
+        return run.out();
+    }
+
+    @Test
+    void tutorialLeadsFromAnUnsupportedMethodToAProof() throws IOException {
+        run(0, "check", block(0));
+        run(0, "prove", block(0), "--expect", "unsupported");
+        assertTrue(run(78, "prove", hidden()).contains("Contract"));
+        assertEquals(
+                "Proved, assuming 1 tested contract.",
+                run(0, "prove", withContract()).lines().toList().getLast());
+
+        var lossy = withContract().replace("sorted()", "sorted().limit(3)");
+        run(0, "check", lossy);
+        assertTrue(run(16, "prove", lossy).contains("Broken contract: InsertKeepsIds is false"));
+        run(0, "prove", lossy.replace("limit(3)", "limit(1000)"), "--expect", STATUS);
+        run(19, "prove", withContract(), "--expect", "proved");
+
+        var supported = withContract().replaceFirst("return Values.append.*", block(2));
+        assertTrue(
+                run(0, "prove", supported, "--expect", "proved")
+                        .contains("Contracts proved from the code"));
+    }
+
+    @Test
+    void jsonSeparatesTheClaimsThatAssumeContracts() throws IOException {
+        var json =
+                JsonParser.parseString(run(0, "prove", withContract(), "--format", "json"))
+                        .getAsJsonObject();
+
+        assertEquals(STATUS, json.get("verdict").getAsString());
+        assertTrue(json.getAsJsonArray("proved").isEmpty());
+        assertEquals("KnowsItself", json.get("provedAssumingContracts").getAsString());
+        assertEquals(
+                "tested",
+                json.getAsJsonArray("contracts")
+                        .get(0)
+                        .getAsJsonObject()
+                        .get("status")
+                        .getAsString());
+    }
+
+    @Test
+    void exportAcceptsTestedContractsOnlyOnRequest() throws IOException {
+        var out = folder.resolve("roster");
+
+        run(19, "generate", withContract(), "--out", out.toString(), "--require", "proved");
+        assertFalse(Files.exists(out));
+        var report =
+                run(0, "generate", withContract(), "--out", out.toString(), "--require", STATUS);
+
+        assertTrue(report.contains("Proved, assuming 1 tested contract: "), report);
+        var readme = Files.readString(out.resolve("README.md"));
+        assertTrue(readme.contains("**proved, assuming 1 tested contract**"), readme);
+        assertTrue(readme.contains("InsertKeepsIds: Inserting an id loses no other."), readme);
+    }
+
+    @Test
+    void longReportIsShortenedUnlessDetailsAreRequested() throws IOException {
+        var template = block(1).replace("InsertKeepsIds", "C%d");
+        var contracts =
+                IntStream.range(0, 16).mapToObj(template::formatted).collect(Collectors.joining());
+        var source = withContract().replace("record Meet", contracts + "record Meet");
+
+        var brief = run(0, "prove", source);
+
+        assertTrue(
+                brief.lines().count() < 25
+                        && brief.contains("C15")
+                        && brief.contains("KnowsItself")
+                        && brief.contains("--details"),
+                brief);
+        assertTrue(run(0, "prove", source, "--details").contains("C15: Inserting"));
+    }
+}
