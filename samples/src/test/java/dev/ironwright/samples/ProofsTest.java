@@ -65,7 +65,12 @@ class ProofsTest {
 
     /// The solver must reject the bug by itself, so the search for a counterexample is off.
     static void assertSolverRejects(Loaded model) {
-        var report = prove(model, ProofRequest.DEFAULT.withCounterexampleSearch(false));
+        var report =
+                prove(
+                        model,
+                        ProofRequest.DEFAULT
+                                .withCounterexampleSearch(false)
+                                .withoutConditionalClaims());
         var outcome = assertInstanceOf(ProofOutcome.Undecided.class, report.outcome());
         assertEquals(ProofOutcome.Undecided.Cause.SOLVER, outcome.cause());
     }

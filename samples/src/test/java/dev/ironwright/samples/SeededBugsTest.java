@@ -62,6 +62,7 @@ abstract class SeededBugsTest {
             iron-rsl:one-machine
             iron-rsl:own-value
             iron-rsl:round-robin
+            iron-rsl:server-settings
             iron-rsl:skips-slot
             iron-rsl:starts-at-zero
             iron-rsl:truncation

@@ -26,7 +26,6 @@ class SystemProofsTest {
             raft,        ElectionSafety LogMatching OneVotePerTerm LeaderAppendOnly LogWithinTerm
             pbft,        Agreement
             kv-core,     NoKeyIsLost OneOwner OneDelegationPerKey OwnerMatchesSpec RefinesOneMap
-            iron-rsl,    Agreement DecidedOperationWasChosen AppStatesMatchStateMachine
             """;
 
     private static void assertProved(String sample, String claims, int seed) {

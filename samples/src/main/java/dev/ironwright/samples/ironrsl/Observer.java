@@ -9,6 +9,7 @@ import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.protocols.history.History;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
@@ -66,20 +67,25 @@ public record Observer(
         if (step.action() instanceof ClientActions.SendRequest
                 && firstSentMessage.orElse(null)
                         instanceof MessageRequest(long seqno, var request)) {
-            return seqno > requests
+            return countOf(seqno) > requests
                     ? history
                     : history.invoked(historyProcessId(client, seqno), request);
         }
         return step.action() instanceof ClientActions.ReceiveReply
                         && step.received().orElseThrow().message()
                                 instanceof MessageReply(long seqno, var reply)
-                        && seqno <= requests
+                        && countOf(seqno) <= requests
                 ? history.returned(historyProcessId(client, seqno), reply)
                 : history;
     }
 
     private int historyProcessId(int client, long seqno) {
-        return Math.toIntExact((long) client * requests + seqno - 1);
+        return Math.toIntExact((long) client * requests + countOf(seqno) - 1);
+    }
+
+    /// Returns the position of a request among those of its client, from 1.
+    private static long countOf(long seqno) {
+        return seqno % SessionTable.FIRST_DISCARDABLE;
     }
 
     /// Returns whether the action is one that may send this type of message.

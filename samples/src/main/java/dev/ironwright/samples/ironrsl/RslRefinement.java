@@ -20,7 +20,9 @@ public interface RslRefinement {
                                     bounds.clients(),
                                     bounds.requests(),
                                     bounds.parameters().maxBatchSize(),
-                                    bounds.parameters().rememberedClients()));
+                                    bounds.parameters().rememberedClients(),
+                                    bounds.parameters().maxStoreBytes(),
+                                    bounds.parameters().quotaCountsBytes()));
         }
 
         @Override
@@ -41,14 +43,19 @@ public interface RslRefinement {
         }
     }
 
-    /// Every reply sent was produced by the abstract state machine.
+    /// Every reply sent was produced by the abstract state machine, or reports a discarded reply.
     record ReplySentIsAllowed(Packet<MessageReply> sent, RslSpec.State machine)
             implements Invariant {
         @Override
         public boolean holds() {
             var message = sent.message();
             var reply = new Reply(sent.destination(), message.seqno(), message.reply());
-            return machine.replies().contains(reply);
+            return machine.replies().contains(reply)
+                    || reply.isDiscarded()
+                            && machine.requests().stream()
+                                    .anyMatch(it ->
+                                            it.client().equals(reply.client())
+                                                    && it.seqno() >= reply.seqno());
         }
     }
 

@@ -1,0 +1,241 @@
+package dev.ironwright.samples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.Checker;
+import dev.ironwright.invariants.prover.ContractUse;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.prover.Prover;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Proves that IronRSL is one machine and that IronKV is one hash table, and seeds bugs that no
+/// small search reaches.
+class IronFleetProofsTest {
+    private static final ProofRequest SOLVER_ONLY =
+            ProofRequest.DEFAULT.withCounterexampleSearch(false);
+
+    private static ProofReport prove(Loaded model, ProofRequest request) {
+        return Prover.prove(model, request, new Control(), _ -> {});
+    }
+
+    private static ProofReport assertProved(
+            String sample, ProofRequest request, int testedCount, String claims) {
+        var report = prove(Loader.load(sample), request);
+        var proved =
+                assertInstanceOf(
+                        ProofOutcome.Proved.class, report.outcome(), report.outcome()::toString);
+        assertEquals(testedCount, proved.testedContracts().size(), proved::toString);
+        assertTrue(report.provedClaims().containsAll(List.of(claims.split(" "))));
+        assertTrue(report.parameters().stream().noneMatch(it -> it.contains("<=")));
+        return report;
+    }
+
+    private static void assertOneMachine(int seed) {
+        var report =
+                assertProved(
+                        "iron-rsl",
+                        ProofRequest.DEFAULT.withSeed(seed),
+                        15,
+                        "RepliesComeFromOneMachine ExecutedRequestsWereSent VotedBatchIsAllowed"
+                                + " RequestsExecuteAtMostOnce MachineIsSequential");
+        assertTrue(
+                report.unconditionalClaims()
+                        .containsAll(
+                                List.of(
+                                        "Agreement",
+                                        "DecidedOperationWasChosen",
+                                        "AppStatesMatchStateMachine")));
+        assertEquals(Map.of(), report.findings().fixedBounds());
+    }
+
+    private static void assertOwnership(int seed) {
+        var report =
+                assertProved(
+                        "iron-kv",
+                        ProofRequest.DEFAULT.withSeed(seed),
+                        13,
+                        "EachKeyClaimedInExactlyOnePlace HostsStoreOnlyOwnedKeys"
+                                + " OnlyWritesChangeValues DelegateTakesTheValues"
+                                + " KeysArriveByDelegate");
+        assertEquals(Map.of("lossy", "false"), report.findings().fixedBounds());
+    }
+
+    private static void assertOneTable(int seed) {
+        var claims = List.of("RefinesHashtable", "RepliesAreTheTables", "RequestsWereSent");
+        var report =
+                assertProved(
+                        "iron-kv",
+                        ProofRequest.DEFAULT.withSeed(seed).withProperties(claims),
+                        15,
+                        String.join(" ", claims));
+        assertEquals(
+                Map.of("lossy", "false", "callers", "0", "remembersRequests", "true"),
+                report.findings().fixedBounds());
+    }
+
+    @Tag("integration")
+    @Test
+    void ironRslIsOneMachine() {
+        assertOneMachine(0);
+    }
+
+    @Tag("integration")
+    @Test
+    void ironKvKeepsEachKeyInOnePlace() {
+        assertOwnership(0);
+    }
+
+    @Tag("integration")
+    @Test
+    void ironKvIsOneHashTable() {
+        assertOneTable(0);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theoremsAreProvedWithOtherSolverSeeds(int seed) {
+        assertOneMachine(seed);
+        assertOwnership(seed);
+        assertOneTable(seed);
+    }
+
+    /// The columns are the sample, the open obligation, a text and its replacement.
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            textBlock =
+                    """
+                    iron-kv # ProcessReceivedPacket # KeyInFlightIsUnclaimed # !self.delegationMap().isRangeOwnedBy # self.numDelegations() < 50 && $0
+                    iron-kv # ProcessReceivedPacket # OnlyWritesChangeValues # plus(delegate.table()) # plus(self.numDelegations() < 50 ? delegate.table() : Hashtable.EMPTY)
+                    iron-kv # ProcessReceivedPacket # RefinesHashtable # !self.owns(at.self(), get.key()) # $0 && get.key() < 1000
+                    iron-rsl # MaybeExecute # RepliesComeFromOneMachine # Send(reply.client(), replyMessage) # Send((next.executor().opsComplete() > 1000 ? execution.replies().getFirst() : reply).client(), replyMessage)
+                    iron-rsl # ProcessAppStateSupply # ReplicasHaveMachineStates # return new Executor(supply.app(), # return install(supply, supply.opn() >= 1000 ? bare(supply.app()) : supply.app()); } @Opaque static Application.State bare(Application.State s) { return s instanceof Application.Once it ? new Application.Once(it.app(), it.clients(), java.util.Map.of(), java.util.Map.of()) : s; } Executor install(RslMessage.AppStateSupply supply, Application.State state) { return new Executor(state,
+                    """)
+    void deepBugLeavesItsObligationOpen(
+            String sample, String action, String claim, String text, String replacement) {
+        assertOpen(EditedSamples.load(sample, text, replacement), action, claim);
+    }
+
+    @Tag("long")
+    @Test
+    void staleReplyLeavesItsObligationOpen() {
+        var model =
+                EditedSamples.load(
+                        "iron-rsl",
+                        "seqno <= reply.seqno()) .or(",
+                        "seqno <= reply.seqno() || seqno >= 1000).or(",
+                        "send(reply.client(), new MessageReply(reply.seqno()",
+                        "send(reply.client(), new MessageReply(Math.max(retry.seqno(),"
+                                + " reply.seqno())");
+
+        assertOpen(model, "ReplyFromCache", "RepliesComeFromOneMachine");
+    }
+
+    private static void assertOpen(Loaded model, String action, String claim) {
+        var outcome =
+                prove(model, SOLVER_ONLY.withProperties(List.of(claim)).withAssumedLemmas(true))
+                        .outcome();
+        var obligation =
+                assertInstanceOf(ProofOutcome.Undecided.class, outcome, outcome::toString)
+                        .obligation();
+        assertEquals(action + " preserves " + claim, obligation.orElseThrow().description());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            textBlock =
+                    """
+                    iron-kv  # !(range.khi() instanceof KeyInf) # $0 && lows.size() < 3
+                    iron-rsl # replies.get(client)).filter( # replies.get(client.index() == 4711 ? new HostId(client.role(), 0) : client)).filter(
+                    iron-rsl # request.seqno() <= storedReply.seqno() # request.seqno() < storedReply.seqno()
+                    iron-rsl # ) next = next.minusAll(sessionTable(next).evictions()) # && !sessionTable(next).evictions().isEmpty()) next = next.minus(client)
+                    """)
+    void bugInOpaqueCodeBreaksAContract(String sample, String text, String replacement) {
+        assertBroken(EditedSamples.load(sample, text, replacement));
+    }
+
+    @Tag("long")
+    @Test
+    void reversedBatchBreaksAContract() {
+        assertBroken(Loader.load("iron-rsl:reverses-batch"));
+    }
+
+    private static void assertBroken(Loaded model) {
+        var outcome = prove(model, SOLVER_ONLY).outcome();
+        assertTrue(
+                assertInstanceOf(ProofOutcome.BrokenContract.class, outcome)
+                        .problem()
+                        .startsWith("is false"),
+                outcome::toString);
+    }
+
+    @Tag("long")
+    @Test
+    void bugBeyondTheTestsGetsOnlyTheConditionalStatus() {
+        var model =
+                EditedSamples.load(
+                        "iron-rsl",
+                        "request.seqno() <= storedReply.seqno()",
+                        "$0 && replies.size() <= 1000");
+
+        var report = prove(model, SOLVER_ONLY);
+
+        assertEquals("proved-assuming-contracts", report.outcome().label());
+        assertTrue(
+                Values.map(report.testedContractsOf("RequestsExecuteAtMostOnce"), ContractUse::name)
+                        .contains("IgnoredRequestsOnlyGrow"));
+    }
+
+    /// The claims hold for every log that has the chosen batches, so there must be such a log.
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"iron-rsl:server-settings", "iron-rsl:full-tables"})
+    void claimsAboutTheMachineHoldForTheLogThatWasChosen(String name) {
+        var loaded =
+                EditedSamples.load(
+                        name,
+                        "return Machine.any(bounds.parameters());",
+                        """
+                        var log = bounds.opns().stream().map(opn -> QuorumOf2bs.earliestQuorum(votes, bounds.quorum(), opn))
+                                .map(quorum -> quorum.map(it -> it.vote().val()).orElse(new RequestBatch(List.of()))).toList();
+                        var machine = new Machine(bounds.parameters().application(), bounds.parameters().rememberedClients(), log);
+                        if (!hasChosenBatches(machine, votes, bounds)) throw new AssertionError("vacuous");
+                        return machine;
+                        """);
+        var instance =
+                Prover.modelWithProofOnlyClaims(loaded)
+                        .within(loaded.variant().orElseThrow().settings(), Optional.empty())
+                        .claiming(
+                                List.of(
+                                        "RepliesComeFromOneMachine",
+                                        "ExecutedRequestsWereSent",
+                                        "RequestsExecuteAtMostOnce"));
+
+        assertInstanceOf(
+                Verdict.Holds.class,
+                Checker.check(instance, Plan.DEFAULT, new Control(), _ -> {}).verdict());
+    }
+}
