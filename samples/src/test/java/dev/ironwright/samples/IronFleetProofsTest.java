@@ -72,7 +72,7 @@ class IronFleetProofsTest {
                 assertProved(
                         "iron-kv",
                         ProofRequest.DEFAULT.withSeed(seed),
-                        13,
+                        11,
                         "EachKeyClaimedInExactlyOnePlace HostsStoreOnlyOwnedKeys"
                                 + " OnlyWritesChangeValues DelegateTakesTheValues"
                                 + " KeysArriveByDelegate");
@@ -85,7 +85,7 @@ class IronFleetProofsTest {
                 assertProved(
                         "iron-kv",
                         ProofRequest.DEFAULT.withSeed(seed).withProperties(claims),
-                        15,
+                        13,
                         String.join(" ", claims));
         assertEquals(
                 Map.of("lossy", "false", "callers", "0", "remembersRequests", "true"),
@@ -123,14 +123,14 @@ class IronFleetProofsTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiter = '~',
             textBlock =
                     """
-                    iron-kv # ProcessReceivedPacket # KeyInFlightIsUnclaimed # !self.delegationMap().isRangeOwnedBy # self.numDelegations() < 50 && $0
-                    iron-kv # ProcessReceivedPacket # OnlyWritesChangeValues # plus(delegate.table()) # plus(self.numDelegations() < 50 ? delegate.table() : Hashtable.EMPTY)
-                    iron-kv # ProcessReceivedPacket # RefinesHashtable # !self.owns(at.self(), get.key()) # $0 && get.key() < 1000
-                    iron-rsl # MaybeExecute # RepliesComeFromOneMachine # Send(reply.client(), replyMessage) # Send((next.executor().opsComplete() > 1000 ? execution.replies().getFirst() : reply).client(), replyMessage)
-                    iron-rsl # ProcessAppStateSupply # ReplicasHaveMachineStates # return new Executor(supply.app(), # return install(supply, supply.opn() >= 1000 ? bare(supply.app()) : supply.app()); } @Opaque static Application.State bare(Application.State s) { return s instanceof Application.Once it ? new Application.Once(it.app(), it.clients(), java.util.Map.of(), java.util.Map.of()) : s; } Executor install(RslMessage.AppStateSupply supply, Application.State state) { return new Executor(state,
+                    iron-kv ~ ProcessReceivedPacket ~ KeyInFlightIsUnclaimed ~ !self.delegationMap().isRangeOwnedBy ~ self.numDelegations() < 50 && $0
+                    iron-kv ~ ProcessReceivedPacket ~ OnlyWritesChangeValues ~ plus(delegate.table()) ~ plus(self.numDelegations() < 50 ? delegate.table() : Hashtable.EMPTY)
+                    iron-kv ~ ProcessReceivedPacket ~ RefinesHashtable ~ !self.owns(at.self(), get.key()) ~ $0 && get.key() < 1000
+                    iron-rsl ~ MaybeExecute ~ RepliesComeFromOneMachine ~ Send(reply.client(), replyMessage) ~ Send((next.executor().opsComplete() > 1000 ? execution.replies().getFirst() : reply).client(), replyMessage)
+                    iron-rsl ~ ProcessAppStateSupply ~ ReplicasHaveMachineStates ~ return new Executor(supply.app(), ~ return install(supply, supply.opn() >= 1000 ? bare(supply.app()) : supply.app()); } @Opaque static Application.State bare(Application.State s) { return s instanceof Application.Once it ? new Application.Once(it.app(), it.clients(), java.util.Map.of(), java.util.Map.of()) : s; } Executor install(RslMessage.AppStateSupply supply, Application.State state) { return new Executor(state,
                     """)
     void deepBugLeavesItsObligationOpen(
             String sample, String action, String claim, String text, String replacement) {
@@ -165,13 +165,13 @@ class IronFleetProofsTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource(
-            delimiter = '#',
+            delimiter = '~',
             textBlock =
                     """
-                    iron-kv  # !(range.khi() instanceof KeyInf) # $0 && lows.size() < 3
-                    iron-rsl # replies.get(client)).filter( # replies.get(client.index() == 4711 ? new HostId(client.role(), 0) : client)).filter(
-                    iron-rsl # request.seqno() <= storedReply.seqno() # request.seqno() < storedReply.seqno()
-                    iron-rsl # ) next = next.minusAll(sessionTable(next).evictions()) # && !sessionTable(next).evictions().isEmpty()) next = next.minus(client)
+                    iron-kv  ~ !(range.khi() instanceof KeyInf) ~ $0 && lows.size() < 3
+                    iron-rsl ~ replies.get(client)).filter( ~ replies.get(client.index() == 4711 ? new HostId(client.role(), 0) : client)).filter(
+                    iron-rsl ~ request.seqno() <= storedReply.seqno() ~ request.seqno() < storedReply.seqno()
+                    iron-rsl ~ ) next = next.minusAll(sessionTable(next).evictions()) ~ && !sessionTable(next).evictions().isEmpty()) next = next.minus(client)
                     """)
     void bugInOpaqueCodeBreaksAContract(String sample, String text, String replacement) {
         assertBroken(EditedSamples.load(sample, text, replacement));

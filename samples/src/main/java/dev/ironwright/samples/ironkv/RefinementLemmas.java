@@ -51,7 +51,7 @@ import java.util.List;
 @ProofOnly
 @Proof(
         of = RefinesHashtable.class,
-        uses = TableContracts.class,
+        contracts = TableContracts.class,
         set = {"callers=0", "remembersRequests=true"})
 @Proof(of = RefinesHashtable.class, during = NoReceive.class, uses = RetainedWasSent.class)
 @Proof(
@@ -147,7 +147,7 @@ interface RefinementLemmas {
         }
     }
 
-    @Proof(uses = {RetainedWasSent.class, TableContracts.class})
+    @Proof(uses = RetainedWasSent.class, contracts = TableContracts.class)
     record SentStaysInRange(int key, Packet<SingleMessage> packet) implements Invariant {
         @Override
         public boolean holds() {

@@ -24,7 +24,8 @@ import dev.ironwright.samples.ironkv.OwnershipLemmas.KeyInFlightIsUnclaimed;
 @ProofOnly
 @Proof(
         of = DelegationInvariants.HostsStoreOnlyOwnedKeys.class,
-        followsFrom = {SlotLemmas.OtherSlotsAreVacant.class, SlotContracts.class})
+        followsFrom = SlotLemmas.OtherSlotsAreVacant.class,
+        contracts = SlotContracts.class)
 interface SlotLemmas {
     static boolean hasOnlyItsSlots(Packet<SingleMessage> packet, int key) {
         return !packet.source().role().equals("host")
@@ -50,7 +51,7 @@ interface SlotLemmas {
         };
     }
 
-    @Proof(uses = {RetainedWasSent.class, SlotContracts.class})
+    @Proof(uses = RetainedWasSent.class, contracts = SlotContracts.class)
     record SentHasOnlyItsSlots(int key, Packet<SingleMessage> packet) implements Invariant {
         @Override
         public boolean holds() {
@@ -58,7 +59,7 @@ interface SlotLemmas {
         }
     }
 
-    @Proof(uses = {SentHasOnlyItsSlots.class, SlotContracts.class})
+    @Proof(uses = SentHasOnlyItsSlots.class, contracts = SlotContracts.class)
     record BufferedHasOnlyItsSlots(int key, At<Host> host) implements Invariant {
         @Override
         public boolean holds() {
@@ -66,7 +67,9 @@ interface SlotLemmas {
         }
     }
 
-    @Proof(uses = {BufferedHasOnlyItsSlots.class, MapIsValid.class, SlotContracts.class})
+    @Proof(
+            uses = {BufferedHasOnlyItsSlots.class, MapIsValid.class},
+            contracts = SlotContracts.class)
     record OtherSlotsAreVacant(int key, At<Host> host) implements Invariant {
         @Override
         public boolean holds() {
@@ -82,9 +85,9 @@ interface SlotLemmas {
                 MapIsValid.class,
                 KeyInFlightIsUnclaimed.class,
                 SourceExists.class,
-                BufferedSourceExists.class,
-                SlotContracts.class
-            })
+                BufferedSourceExists.class
+            },
+            contracts = SlotContracts.class)
     record OnlyWritesChangeValues(int key, Change<Host> host) implements StepInvariant {
         @Override
         public boolean holds() {
@@ -110,9 +113,9 @@ interface SlotLemmas {
             uses = {
                 MapIsValid.class,
                 BufferedSourceExists.class,
-                DeliveryInvariants.ReceiverHasCanceledNoUnsentSeqnos.class,
-                SlotContracts.class
-            })
+                DeliveryInvariants.ReceiverHasCanceledNoUnsentSeqnos.class
+            },
+            contracts = SlotContracts.class)
     record DelegateTakesTheValues(
             int key, Change<Host> host, Hosts<Host> hosts, Packets<SingleMessage> sent)
             implements StepInvariant {
@@ -132,7 +135,7 @@ interface SlotLemmas {
     }
 
     /// A key that reaches a host has the values of a message that the host had not received.
-    @Proof(uses = {MapIsValid.class, SlotContracts.class})
+    @Proof(uses = MapIsValid.class, contracts = SlotContracts.class)
     record KeysArriveByDelegate(int key, Change<Host> host, Packets<SingleMessage> sent)
             implements StepInvariant {
         @Override

@@ -168,7 +168,7 @@ class ContractProofsTest {
                 edited(
                         CACHE,
                         "@Proof record OnlyKeys",
-                        "@Proof(uses = With.class) record OnlyKeys");
+                        "@Proof(contracts = With.class) record OnlyKeys");
 
         assertEquals("Add preserves IsASet", TestModels.openObligationOf(source));
     }
@@ -355,6 +355,17 @@ class ContractProofsTest {
         TestModels.assertProved(report);
         assertEquals(
                 List.of("Wraps"), Values.map(report.findings().contracts(), ContractUse::name));
+    }
+
+    @Test
+    void codeWithAHugeFormulaIsOnlyTested() {
+        var source =
+                edited(
+                        wrappingCounter(),
+                        "return n < 100 ? n + 1 : 0;",
+                        "n = n < 100 ? n + 1 : 0;".repeat(40) + "return n;");
+
+        assertEquals(new ProofOutcome.Proved(List.of("Wraps")), prove(source).outcome());
     }
 
     @Test

@@ -67,7 +67,7 @@ class ProofHintsTest {
                         @Opaque static int level(int i) { return i; }
                         record Starts() implements Contract { public boolean holds() { return level(0) == 0; } }
                         record Rises(int i) implements Contract { public boolean holds() { return level(i) >= level(i - 1); } }
-                        @Proof(followsFrom = {Starts.class, Rises.class}, byInduction = true)
+                        @Proof(contracts = {Starts.class, Rises.class}, byInduction = true)
                         record NotNegative(Bounds bounds) implements Invariant {
                             public boolean holds() { return IntStream.range(0, bounds.limit).allMatch(i -> level(i) >= 0); }
                         }
