@@ -358,6 +358,23 @@ class ContractProofsTest {
     }
 
     @Test
+    void solverFindsTheRareCollectionThatBreaksSupportedCode() {
+        var method =
+                "@Opaque static boolean has(Set<Integer> all, int n) { return all.contains(n =="
+                        + " 4711 ? 0 : n); }";
+
+        assertBroken(
+                "is false for all=",
+                withMembers(
+                        COUNTER,
+                        method
+                                + contract(
+                                        "Has",
+                                        "Set<Integer> all, int n",
+                                        "has(all, n) == all.contains(n)")));
+    }
+
+    @Test
     void codeWithAHugeFormulaIsOnlyTested() {
         var source =
                 edited(
