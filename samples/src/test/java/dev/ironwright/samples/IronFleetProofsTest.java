@@ -152,6 +152,22 @@ class IronFleetProofsTest {
         assertOpen(model, "ReplyFromCache", "RepliesComeFromOneMachine");
     }
 
+    /// Shows that those obligations are open only because of the bugs.
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "iron-rsl, RepliesComeFromOneMachine ReplicasHaveMachineStates",
+        "iron-kv, KeyInFlightIsUnclaimed OnlyWritesChangeValues",
+        "iron-kv, RefinesHashtable"
+    })
+    void sameObligationsHoldWithoutTheBugs(String sample, String claims) {
+        var request =
+                SOLVER_ONLY.withProperties(List.of(claims.split(" "))).withAssumedLemmas(true);
+
+        assertInstanceOf(
+                ProofOutcome.Conditional.class, prove(Loader.load(sample), request).outcome());
+    }
+
     private static void assertOpen(Loaded model, String action, String claim) {
         var outcome =
                 prove(model, SOLVER_ONLY.withProperties(List.of(claim)).withAssumedLemmas(true))

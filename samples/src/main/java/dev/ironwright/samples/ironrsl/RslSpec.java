@@ -1,13 +1,10 @@
 package dev.ironwright.samples.ironrsl;
 
-import static dev.ironwright.protocols.Values.append;
+import static dev.ironwright.protocols.SessionTable.FIRST_DISCARDABLE;
 import static dev.ironwright.protocols.Values.plus;
 
 import dev.ironwright.protocols.*;
-import dev.ironwright.protocols.KeyValueQuota;
-import dev.ironwright.protocols.SessionTable;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -25,49 +22,13 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
             @Default("0") @Range(min = 0, max = 9) int rememberedClients,
             @Default("0") @Range(min = -1) long maxStoreBytes,
             @Default("true") boolean quotaCountsBytes) {
-
         List<RequestBatch> batches() {
-            var batches = new ArrayList<>(List.of(new RequestBatch(List.of())));
-            for (int i = 0; i < batches.size(); i++) {
-                var batch = batches.get(i).requests();
-                if (batch.size() == maxBatchSize) continue;
-                for (var request : workload()) {
-                    batches.add(new RequestBatch(append(batch, request)));
-                }
-            }
-            return batches;
-        }
-
-        /// Returns the requests as a log holds them. With deduplication, they may also have the
-        /// numbers that the clients of servers use.
-        private List<Request> workload() {
-            var quota = new KeyValueQuota(maxStoreBytes, quotaCountsBytes);
-            var workload = new ArrayList<Request>();
-            for (var client : HostId.all(Client.class, clients)) {
-                for (int seqno = 1; seqno <= requests; seqno++) {
-                    var command = application.request(client.index(), seqno);
-                    var text =
-                            application == Application.KEY_VALUE
-                                    ? quota.attachTo(command)
-                                    : command;
-                    workload.add(new Request(client, seqno, text));
-                    if (rememberedClients > 0) {
-                        workload.add(
-                                new Request(client, SessionTable.FIRST_DISCARDABLE + seqno, text));
-                    }
-                }
-            }
-            return workload;
+            return new Workload(this).batches();
         }
 
         @Deprecated
-        public Bounds(
-                Application application,
-                int clients,
-                int requests,
-                int maxBatchSize,
-                int rememberedClients) {
-            this(application, clients, requests, maxBatchSize, rememberedClients, 0, true);
+        public Bounds(Application app, int clients, int requests, int batchSize, int remembered) {
+            this(app, clients, requests, batchSize, remembered, 0, true);
         }
 
         @Deprecated
@@ -88,13 +49,10 @@ public final class RslSpec implements Specification<RslSpec.Bounds> {
                 executedRequests = plus(executedRequests, request);
                 allReplies = plus(allReplies, answer.reply());
             }
-            for (var request : executedRequests) {
-                if (request.seqno() >= SessionTable.FIRST_DISCARDABLE
-                        && next.isRead(request.request())) {
-                    var text = next.handle(request.request()).reply();
-                    allReplies =
-                            plus(allReplies, new Reply(request.client(), request.seqno(), text));
-                }
+            for (var it : executedRequests) {
+                if (it.seqno() < FIRST_DISCARDABLE || !next.isRead(it.request())) continue;
+                var text = next.handle(it.request()).reply();
+                allReplies = plus(allReplies, new Reply(it.client(), it.seqno(), text));
             }
             return new State(next, executedRequests, allReplies);
         }

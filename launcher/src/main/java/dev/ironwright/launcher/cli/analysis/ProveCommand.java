@@ -4,7 +4,6 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
-import dev.ironwright.invariants.internal.prove.TerminalProofReport;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.prover.ProofOutcome;

@@ -144,9 +144,8 @@ record OpenObligationsSection(
         if (failure.dependsOnOpaqueCode()
                 && failure.counterexample().filter(SolverCounterexample::isConfirmed).isEmpty()) {
             return "The solver knows the results of opaque code only from contracts. If the claim"
-                    + " depends on them, add a Contract, or a lemma that establishes its"
-                    + " precondition. Otherwise add a lemma that excludes the step, or try"
-                    + " another --seed.";
+                    + " depends on them, add a Contract, weaken its requires(), or prove that by"
+                    + " a lemma. Otherwise add a lemma that excludes the step.";
         }
         var action = failure.obligation().actionName();
         if (action.isEmpty()) {
@@ -170,7 +169,7 @@ record OpenObligationsSection(
                 ? "It reports a counterexample, but no small one was found, so another --seed will"
                         + " not help. Search at the large bounds that you suspect with --set"
                         + " NAME=VALUE. If the claim depends on counting, see \"Sizes of sets\" in"
-                        + " the manual's page on proofs."
+                        + " the manual's proof reference."
                 : "It gave up, and no small counterexample was found. Split the claim into smaller"
                         + " lemmas, try another --seed, or search at the large bounds that you"
                         + " suspect with --set NAME=VALUE.";

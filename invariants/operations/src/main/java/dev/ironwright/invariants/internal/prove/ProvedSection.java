@@ -67,7 +67,7 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
     }
 
     /// Adds only the main claims and their assumptions.
-    void addBriefly(DocumentBuilder out) {
+    public void addBriefly(DocumentBuilder out) {
         addTheorem(out);
         var theorem = Values.map(proofReport.findings().theorem(), ClaimType::name);
         var others =

@@ -1,5 +1,9 @@
-package dev.ironwright.invariants.internal.prove;
+package dev.ironwright.launcher.cli.analysis;
 
+import dev.ironwright.invariants.internal.prove.ContractsSection;
+import dev.ironwright.invariants.internal.prove.ProofCaveats;
+import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.internal.prove.ProvedSection;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
@@ -13,12 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Fits the report of a proof to a terminal.
-public record TerminalProofReport(ProofDocument document) {
+record TerminalProofReport(ProofDocument document) {
     private static final int SCREEN_LINES = 40;
     private static final int MAX_SHOWN_WARNINGS = 3;
 
     /// Returns the report. A long one is shortened, unless details are requested.
-    public ReportDocument build(boolean hasDetails) {
+    ReportDocument build(boolean hasDetails) {
         var full = document.fullReport();
         boolean fits =
                 full.warnings().size() <= MAX_SHOWN_WARNINGS
