@@ -11,6 +11,9 @@ import java.util.List;
 
 /// Lists the inputs of [RslSpec] for a search.
 record Workload(RslSpec.Bounds bounds) {
+    /// The largest batch size for which the numbers of servers' clients are listed. They multiply
+    /// the number of batches by two for each request in a batch.
+    private static final int SMALL_BATCH = 3;
 
     List<RequestBatch> batches() {
         var batches = new ArrayList<>(List.of(new RequestBatch(List.of())));
@@ -35,7 +38,7 @@ record Workload(RslSpec.Bounds bounds) {
                 var command = application.request(client.index(), seqno);
                 var text = application == Application.KEY_VALUE ? quota.attachTo(command) : command;
                 requests.add(new Request(client, seqno, text));
-                if (bounds.rememberedClients() > 0) {
+                if (bounds.rememberedClients() > 0 && bounds.maxBatchSize() <= SMALL_BATCH) {
                     requests.add(new Request(client, SessionTable.FIRST_DISCARDABLE + seqno, text));
                 }
             }
