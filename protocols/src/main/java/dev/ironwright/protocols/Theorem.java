@@ -17,6 +17,9 @@ public @interface Theorem {
     /// `proved` is expected.
     Class<? extends Claim>[] assumingContracts() default {};
 
+    /// The liveness claims that `--liveness` proves, or empty for all.
+    Class<? extends Temporal>[] liveness() default {};
+
     /// The bounds that every proof fixes, such as `lossy=false`, unless `--set` does.
     String[] set() default {};
 

@@ -4,6 +4,7 @@ import com.google.common.base.CaseFormat;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Assumed;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Fault;
@@ -15,8 +16,10 @@ import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Refinement;
+import dev.ironwright.protocols.Settles;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.StepInvariant;
+import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.internal.ModelAssertions;
 
@@ -37,7 +40,7 @@ import java.util.stream.Stream;
 /// name.
 ///
 /// @param type the protocol class
-/// @param claims all claims except step constraints and those marked [ProofOnly]
+/// @param claims all claims except step constraints, assumptions and those marked [ProofOnly]
 /// @param limits the step constraints
 /// @param pictures the state visualizations, which the search ignores
 /// @param protocol the object whose `setup` is called; a default instance if empty
@@ -128,6 +131,7 @@ public record Model(
                 memberTypes.stream()
                         .filter(memberType -> isConcreteSubtype(memberType, Claim.class))
                         .filter(memberType -> !isConcreteSubtype(memberType, StepConstraint.class))
+                        .filter(memberType -> !LivenessLemmas.isAssumption(memberType))
                         .filter(memberType -> !isProofOnly(memberType))
                         .map(memberType -> ClaimType.of(memberType, modelTypes))
                         .sorted(Comparator.comparing(ClaimType::name))
@@ -156,8 +160,13 @@ public record Model(
 
     /// Returns true for a claim that models omit because it is marked [ProofOnly].
     public static boolean isProofOnly(Class<?> type) {
-        return Stream.of(Invariant.class, Witnessed.class, StepInvariant.class)
-                        .anyMatch(kind -> isConcreteSubtype(type, kind))
+        boolean canBeHidden =
+                Stream.of(Invariant.class, Witnessed.class, StepInvariant.class, Settles.class)
+                                .anyMatch(kind -> isConcreteSubtype(type, kind))
+                        || (isConcreteSubtype(type, Temporal.class)
+                                && !LivenessLemmas.namedBy(type).isEmpty());
+        return canBeHidden
+                && !LivenessLemmas.isAssumption(type)
                 && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
                         .anyMatch(enclosingType ->
                                 enclosingType.isAnnotationPresent(ProofOnly.class));
@@ -167,11 +176,7 @@ public record Model(
     ///
     /// @throws MistakeException if a claim is malformed, or its name is taken
     public Model withAdditionalClaims(List<Class<?>> claimClasses) {
-        var modelTypes =
-                modelTypesOf(
-                        bounds.record(),
-                        actions,
-                        claims.stream().<Class<?>>map(ClaimType::record).toList());
+        var modelTypes = modelTypes();
         var allClaims = new ArrayList<>(claims);
         for (var claimClass : claimClasses) {
             if (allClaims.stream()
@@ -186,6 +191,24 @@ public record Model(
         }
         allClaims.sort(Comparator.comparing(ClaimType::name));
         return new Model(type, bounds, actions, List.copyOf(allClaims), limits, pictures, protocol);
+    }
+
+    /// Returns the [assumptions][Assumed] on which a liveness claim rests, directly or through its
+    /// lemmas, sorted by name. They are not among the [#claims].
+    ///
+    /// @throws MistakeException if one of them is malformed
+    public List<ClaimType> assumptionsOf(ClaimType claim) {
+        var types = LivenessLemmas.assumptionsUnder(claim.record());
+        types.forEach(ModelAssertions::enable);
+        return types.stream()
+                .map(it -> LivenessLemmas.requireConstantLimit(ClaimType.of(it, modelTypes())))
+                .sorted(Comparator.comparing(ClaimType::name))
+                .toList();
+    }
+
+    private ClaimType.ModelTypes modelTypes() {
+        var claimClasses = claims.stream().<Class<?>>map(ClaimType::record).toList();
+        return modelTypesOf(bounds.record(), actions, claimClasses);
     }
 
     /// Returns the classes nested at any depth in a protocol and in its interfaces, except

@@ -1,0 +1,19 @@
+package dev.ironwright.protocols;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Turns an [EventuallyAlways] record into an eventual assumption, such as a stable leader. It is
+/// neither checked nor proved.
+///
+/// A liveness claim rests on the assumptions that its own [Proof#uses] names, and on those of its
+/// lemmas. `liveness` and `prove` consider only the executions in which they hold from some point
+/// on, and the verdict names them.
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Assumed {
+    /// The assumption in words.
+    String value();
+}

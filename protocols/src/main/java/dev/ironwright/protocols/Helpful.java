@@ -1,0 +1,18 @@
+package dev.ironwright.protocols;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Names the fair step that reaches the goal of a [Settles] claim.
+///
+/// On the claim, it names an action, which the claim's first host of that role takes. On a boolean
+/// method with one [Packet] parameter, it selects the packets of which any one suffices when it is
+/// delivered.
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Helpful {
+    /// The action, if this annotation is on the claim.
+    Class<?> value() default void.class;
+}

@@ -1,0 +1,90 @@
+package dev.ironwright.protocols.model;
+
+import dev.ironwright.protocols.Assumed;
+import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.EventuallyAlways;
+import dev.ironwright.protocols.FairOnly;
+import dev.ironwright.protocols.Proof;
+import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.When;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Reads the liveness claims and assumptions that the [Proof] annotations of a claim name.
+final class LivenessLemmas {
+    private LivenessLemmas() {}
+
+    /// Returns those that a claim names itself.
+    static List<Class<?>> namedBy(Class<?> claim) {
+        return Stream.of(claim.getAnnotationsByType(Proof.class))
+                .filter(it -> it.of() == void.class)
+                .<Class<?>>flatMap(it -> Stream.of(it.uses()))
+                .filter(Temporal.class::isAssignableFrom)
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the assumptions that a claim names directly or through its lemmas.
+    static List<Class<?>> assumptionsUnder(Class<?> claim) {
+        var reached = new ArrayList<Class<?>>(namedBy(claim));
+        for (int i = 0; i < reached.size(); i++) {
+            reached.addAll(Values.filter(namedBy(reached.get(i)), it -> !reached.contains(it)));
+        }
+        return Values.filter(reached, LivenessLemmas::isAssumption);
+    }
+
+    /// Returns true for an [Assumed] record.
+    ///
+    /// @throws MistakeException if the annotation is missing or misplaced
+    static boolean isAssumption(Class<?> type) {
+        boolean isAssumed = type.isAnnotationPresent(Assumed.class);
+        if (!isAssumed && FairOnly.class.isAssignableFrom(type)) {
+            throw Mistake.malformed(
+                    type,
+                    type.getSimpleName() + " limits fairness, but is not an assumption",
+                    "Add @Assumed(\"…\") with the assumption in words.");
+        }
+        if (isAssumed && (!EventuallyAlways.class.isAssignableFrom(type) || hasOtherKind(type))) {
+            throw Mistake.malformed(
+                    type,
+                    type.getSimpleName() + " cannot be @Assumed",
+                    "An assumption holds from some point on. Implement only EventuallyAlways.");
+        }
+        if (isAssumed && type.getAnnotationsByType(Proof.class).length > 0) {
+            throw Mistake.malformed(
+                    type,
+                    "the assumption " + type.getSimpleName() + " has a @Proof",
+                    "Remove @Proof to assume it, or @Assumed to prove it.");
+        }
+        if (isAssumed && type.isAnnotationPresent(When.class)) {
+            throw Mistake.malformed(
+                    type,
+                    "the assumption " + type.getSimpleName() + " has a @When condition",
+                    "Test the bounds in holds(), or move @When to the claim that uses it.");
+        }
+        return isAssumed;
+    }
+
+    private static boolean hasOtherKind(Class<?> type) {
+        return Stream.of(Claim.class.getPermittedSubclasses(), Temporal.class.getPermittedSubclasses())
+                .flatMap(Stream::of)
+                .filter(kind -> kind != Temporal.class && kind != EventuallyAlways.class)
+                .anyMatch(kind -> kind.isAssignableFrom(type));
+    }
+
+    /// Rejects a limit on fairness that could differ between states or tuples.
+    static ClaimType requireConstantLimit(ClaimType assumption) {
+        if (assumption.is(FairOnly.class)
+                && !assumption.components().stream()
+                        .allMatch(Component.TheBounds.class::isInstance)) {
+            throw Mistake.malformed(
+                    assumption.record(),
+                    assumption.name() + " limits fairness, and has a component other than the bounds",
+                    "Move conditions on the state to another assumption.");
+        }
+        return assumption;
+    }
+}
