@@ -33,6 +33,7 @@ public final class Ambiguities {
                     .forEach(it -> finder.checkParameter(action.record(), it, hasSharedArgument));
         }
         model.claims().forEach(it -> finder.check(it.record(), it.components()));
+        model.assumptions().forEach(it -> finder.check(it.record(), it.components()));
         model.pictures().forEach(it -> finder.check(it.record(), it.components()));
         for (var limit : model.limits()) {
             Records.components(limit.record())

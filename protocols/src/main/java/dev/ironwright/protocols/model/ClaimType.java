@@ -17,11 +17,14 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.StepInvariant;
+import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Witnessed;
+import dev.ironwright.protocols.internal.ModelAssertions;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,8 +35,20 @@ import java.util.stream.Stream;
 ///
 /// @param components in declaration order
 /// @param witness the range of the witness, for a [Witnessed] claim
+/// @param assumptions see [Model#assumptionsOf]
 public record ClaimType(
-        Class<? extends Claim> record, List<Component> components, Optional<Component> witness) {
+        Class<? extends Claim> record,
+        List<Component> components,
+        Optional<Component> witness,
+        List<ClaimType> assumptions) {
+
+    /// A claim without assumptions.
+    public ClaimType(
+            Class<? extends Claim> record,
+            List<Component> components,
+            Optional<Component> witness) {
+        this(record, components, witness, List.of());
+    }
 
     /// The model's types that are needed to classify the components of a claim.
     ///
@@ -79,7 +94,23 @@ public record ClaimType(
         }
         rejectAmbiguousEventually(recordClass);
         return new ClaimType(
-                (Class<? extends Claim>) recordClass, components, witnessComponentOf(recordClass));
+                (Class<? extends Claim>) recordClass,
+                components,
+                witnessComponentOf(recordClass),
+                Temporal.class.isAssignableFrom(recordClass)
+                        ? assumptionsOf(recordClass, modelTypes)
+                        : List.of());
+    }
+
+    /// They are classified with the claim, because a model that is later restricted to some of
+    /// its claims may lack the refinement whose state an assumption reads.
+    private static List<ClaimType> assumptionsOf(Class<?> recordClass, ModelTypes modelTypes) {
+        var types = LivenessLemmas.assumptionsUnder(recordClass);
+        types.forEach(ModelAssertions::enable);
+        return types.stream()
+                .map(it -> LivenessLemmas.requireConstantLimit(of(it, modelTypes)))
+                .sorted(Comparator.comparing(ClaimType::name))
+                .toList();
     }
 
     private static void rejectAmbiguousEventually(Class<?> recordClass) {

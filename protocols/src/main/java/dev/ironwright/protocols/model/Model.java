@@ -4,7 +4,6 @@ import com.google.common.base.CaseFormat;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.protocols.Action;
-import dev.ironwright.protocols.Assumed;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Fault;
@@ -193,15 +192,17 @@ public record Model(
         return new Model(type, bounds, actions, List.copyOf(allClaims), limits, pictures, protocol);
     }
 
-    /// Returns the [assumptions][Assumed] on which a liveness claim rests, directly or through its
+    /// Returns the `@Assumed` records on which a liveness claim rests, directly or through its
     /// lemmas, sorted by name. They are not among the [#claims].
-    ///
-    /// @throws MistakeException if one of them is malformed
     public List<ClaimType> assumptionsOf(ClaimType claim) {
-        var types = LivenessLemmas.assumptionsUnder(claim.record());
-        types.forEach(ModelAssertions::enable);
-        return types.stream()
-                .map(it -> LivenessLemmas.requireConstantLimit(ClaimType.of(it, modelTypes())))
+        return claim.assumptions();
+    }
+
+    /// Returns the assumptions of all claims, sorted by name.
+    public List<ClaimType> assumptions() {
+        return claims.stream()
+                .flatMap(claim -> claim.assumptions().stream())
+                .distinct()
                 .sorted(Comparator.comparing(ClaimType::name))
                 .toList();
     }

@@ -44,6 +44,7 @@ record ModelValidator(Setup setup) {
         }
         model.actions().forEach(this::check);
         model.claims().forEach(this::check);
+        model.assumptions().forEach(this::check);
         model.limits().forEach(this::check);
     }
 

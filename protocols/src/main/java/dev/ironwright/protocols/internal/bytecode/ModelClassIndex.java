@@ -47,13 +47,14 @@ public final class ModelClassIndex {
     }
 
     /// Returns the classes through which the checker enters a model: the protocol, and the
-    /// records of its actions, claims and step limits.
+    /// records of its actions, claims, assumptions and step limits.
     public static SortedSet<String> rootClassNames(Model model) {
         var rootClassNames = new TreeSet<>(List.of(ClassFiles.internalName(model.type())));
         model.actions()
                 .forEach(action -> rootClassNames.add(ClassFiles.internalName(action.record())));
         model.claims()
                 .forEach(claim -> rootClassNames.add(ClassFiles.internalName(claim.record())));
+        model.assumptions().forEach(it -> rootClassNames.add(ClassFiles.internalName(it.record())));
         model.limits()
                 .forEach(stepConstraint ->
                         rootClassNames.add(ClassFiles.internalName(stepConstraint.record())));
