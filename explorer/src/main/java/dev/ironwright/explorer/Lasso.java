@@ -37,7 +37,10 @@ public record Lasso(Trace trace, int loop, List<Duty> duties) {
         NEVER_ENABLED,
         /// The action is enabled in a state of the loop, but changes nothing there; so it does not
         /// count as enabled.
-        CHANGES_NOTHING
+        CHANGES_NOTHING,
+        /// The action is enabled in a state of the loop, but an assumption of the claim exempts
+        /// its host or packet from fairness; so it does not count as enabled.
+        EXEMPT
     }
 
     /// Returns true if the system stays in the last state forever.

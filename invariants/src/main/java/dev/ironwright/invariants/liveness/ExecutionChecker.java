@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -50,7 +49,7 @@ public final class ExecutionChecker {
     }
 
     /// Returns true if repeating the lasso's loop forever makes a temporal claim false,
-    /// regardless of fairness.
+    /// regardless of fairness and assumptions.
     public boolean refutes(Lasso lasso, ClaimType claim) {
         var states = lasso.trace().states();
         states.forEach(this::rowsOf); // Registers the packets over which a claim quantifies.
@@ -76,15 +75,24 @@ public final class ExecutionChecker {
                         .anyMatch(i -> (predicates[i] & LassoDecider.PREMISE_BIT) != 0);
     }
 
+    /// Returns the name of an assumption of the claim that is false in a state of the loop.
+    public Optional<String> violatedAssumption(Lasso lasso, ClaimType claim) {
+        return AssumptionRules.supportedAssumptionsOf(instance.model(), claim).stream()
+                .filter(assumption -> refutes(lasso, assumption))
+                .map(ClaimType::name)
+                .findFirst();
+    }
+
     /// Returns a fairness condition that the loop violates, such as `weakly fair Take of host0`.
-    public Optional<String> violatedFairness(Lasso lasso) {
-        var conditions = new FairnessConditions(instance.setup().fairness());
+    ///
+    /// @param claim the claim whose assumptions may limit fairness
+    public Optional<String> violatedFairness(Lasso lasso, ClaimType claim) {
+        var assumptions = AssumptionRules.supportedAssumptionsOf(instance.model(), claim);
+        var conditions =
+                new FairnessConditions(
+                        instance.setup().fairness(), FairnessLimit.of(tables, assumptions));
         var truncations = new BoundTruncations(tables);
         var counts = new FairnessCounts();
-        BiConsumer<Event, Boolean> count =
-                (event, isTaken) ->
-                        Arrays.stream(conditions.conditionIdsOf(event))
-                                .forEach(id -> counts.countEnabled(id, isTaken));
         var states = lasso.trace().states();
         var transitions = lasso.trace().transitions();
         for (int i = lasso.loop(); i < states.size(); i++) {
@@ -92,12 +100,15 @@ public final class ExecutionChecker {
             for (var row : rowsOf(states.get(i))) {
                 for (var move : changingMoves(states.get(i), row)) {
                     var transition = new Trace.Transition(move.event().step(), move.after());
-                    count.accept(
+                    counts.countStep(
+                            conditions,
                             move.event(),
                             i < transitions.size() && transitions.get(i).equals(transition));
                 }
                 if (truncations.mayRemoveSteps()) {
-                    truncations.stepsRemovedFrom(row).forEach(event -> count.accept(event, false));
+                    truncations
+                            .stepsRemovedFrom(row)
+                            .forEach(event -> counts.countStep(conditions, event, false));
                 }
             }
         }

@@ -164,7 +164,7 @@ final class FairCycleBuilder {
         int successorCount = successorBuffer.loadSuccessors(stateIndex);
         for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
             for (int conditionId :
-                    fairnessConditions.conditionIdsOf(
+                    fairnessConditions.enabledIdsOf(
                             successorBuffer.fairnessEvent(successorIndex))) {
                 enabledConditions.set(conditionId);
             }

@@ -111,11 +111,10 @@ final class FairSccFinder {
                 boolean staysInComponent =
                         targetIndex >= 0
                                 && fairComponentByState[targetIndex] == lastFairComponentId;
-                for (int conditionId :
-                        fairnessConditions.conditionIdsOf(
-                                successorBuffer.fairnessEvent(successorIndex))) {
-                    fairnessCounts.countEnabled(conditionId, staysInComponent);
-                }
+                fairnessCounts.countStep(
+                        fairnessConditions,
+                        successorBuffer.fairnessEvent(successorIndex),
+                        staysInComponent);
             }
         }
     }
@@ -140,7 +139,7 @@ final class FairSccFinder {
         int successorCount = successorBuffer.loadSuccessors(stateIndex);
         for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
             for (int conditionId :
-                    fairnessConditions.conditionIdsOf(
+                    fairnessConditions.enabledIdsOf(
                             successorBuffer.fairnessEvent(successorIndex))) {
                 if (conditionIds.get(conditionId)) {
                     return true;

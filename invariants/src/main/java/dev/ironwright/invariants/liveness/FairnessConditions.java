@@ -9,6 +9,7 @@ import dev.ironwright.protocols.Packet;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -26,11 +27,41 @@ final class FairnessConditions {
     private final List<FairnessCondition> conditions = new ArrayList<>();
     private final Map<FairnessCondition, Integer> idsByCondition = new HashMap<>();
     private final IdentityHashMap<Event, int[]> conditionIdsByPrunedEvent = new IdentityHashMap<>();
+    private final FairnessLimit fairnessLimit;
+    private final BitSet classifiedEventIds = new BitSet();
+    private final BitSet exemptEventIds = new BitSet();
     private int[][] conditionIdsByEvent = new int[64][];
 
     /// @param fairnessDeclarations the fairness declarations of the setup, or a subset of them
     FairnessConditions(List<Fairness> fairnessDeclarations) {
+        this(fairnessDeclarations, FairnessLimit.NONE);
+    }
+
+    FairnessConditions(List<Fairness> fairnessDeclarations, FairnessLimit fairnessLimit) {
         this.fairnessDeclarations = List.copyOf(fairnessDeclarations);
+        this.fairnessLimit = fairnessLimit;
+    }
+
+    /// Returns the ids of the conditions that count as enabled if a step is possible.
+    int[] enabledIdsOf(Event event) {
+        var conditionIds = conditionIdsOf(event);
+        return conditionIds.length > 0 && isExempt(event) ? NO_CONDITIONS : conditionIds;
+    }
+
+    /// Returns true if the [FairnessLimit] exempts a step.
+    boolean isExempt(Event event) {
+        if (fairnessLimit.isEmpty()) {
+            return false;
+        }
+        int eventId = event.id();
+        if (eventId == BoundTruncations.NO_EVENT_ID) {
+            return fairnessLimit.exempts(event.step());
+        }
+        if (!classifiedEventIds.get(eventId)) {
+            exemptEventIds.set(eventId, fairnessLimit.exempts(event.step()));
+            classifiedEventIds.set(eventId);
+        }
+        return exemptEventIds.get(eventId);
     }
 
     /// Returns the ids of the conditions that taking a step satisfies.

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.explorer.internal.graph.IntStack;
+import dev.ironwright.explorer.rows.Event;
 
 import java.util.Arrays;
 
@@ -13,15 +14,19 @@ final class FairnessCounts {
     private boolean[] isConditionTaken = new boolean[64];
     private int[] lastCountedStateByCondition = new int[64];
     private final IntStack enabledConditionIds = new IntStack();
+    private final IntStack takenConditionIds = new IntStack();
     private int stateCount;
 
     void clear() {
         for (int i = 0; i < enabledConditionIds.size(); i++) {
             int conditionId = enabledConditionIds.get(i);
             enablingStateCounts[conditionId] = 0;
-            isConditionTaken[conditionId] = false;
             lastCountedStateByCondition[conditionId] = 0;
         }
+        for (int i = 0; i < takenConditionIds.size(); i++) {
+            isConditionTaken[takenConditionIds.get(i)] = false;
+        }
+        takenConditionIds.truncate(0);
         enabledConditionIds.truncate(0);
         stateCount = 0;
     }
@@ -31,16 +36,31 @@ final class FairnessCounts {
         stateCount++;
     }
 
-    /// Records that a condition is enabled in the current state.
+    /// Records a step that is possible in the current state.
     ///
-    /// @param staysInComponent whether the step that satisfies the condition stays in the component
-    void countEnabled(int conditionId, boolean staysInComponent) {
+    /// @param isTaken whether the step stays in the component
+    void countStep(FairnessConditions conditions, Event event, boolean isTaken) {
+        for (int conditionId : conditions.enabledIdsOf(event)) {
+            countEnabled(conditionId);
+        }
+        if (isTaken) {
+            for (int conditionId : conditions.conditionIdsOf(event)) {
+                countTaken(conditionId);
+            }
+        }
+    }
+
+    private void makeRoomFor(int conditionId) {
         if (conditionId >= enablingStateCounts.length) {
             int newLength = Math.max(2 * enablingStateCounts.length, conditionId + 1);
             enablingStateCounts = Arrays.copyOf(enablingStateCounts, newLength);
             isConditionTaken = Arrays.copyOf(isConditionTaken, newLength);
             lastCountedStateByCondition = Arrays.copyOf(lastCountedStateByCondition, newLength);
         }
+    }
+
+    private void countEnabled(int conditionId) {
+        makeRoomFor(conditionId);
         if (enablingStateCounts[conditionId] == 0) {
             enabledConditionIds.push(conditionId);
         }
@@ -48,7 +68,14 @@ final class FairnessCounts {
             lastCountedStateByCondition[conditionId] = stateCount;
             enablingStateCounts[conditionId]++;
         }
-        isConditionTaken[conditionId] |= staysInComponent;
+    }
+
+    private void countTaken(int conditionId) {
+        makeRoomFor(conditionId);
+        if (!isConditionTaken[conditionId]) {
+            isConditionTaken[conditionId] = true;
+            takenConditionIds.push(conditionId);
+        }
     }
 
     /// Returns the number of conditions that are enabled in at least one state.

@@ -47,7 +47,8 @@ final class LassoDecider {
     ///
     /// @param fairnessAssumptions the fairness assumptions
     /// @throws LivenessLimits.LimitReachedException if a limit is reached
-    LivenessClaimResult decide(ClaimType claimType, List<Fairness> fairnessAssumptions) {
+    LivenessClaimResult decide(
+            ClaimType claimType, List<Fairness> fairnessAssumptions, CycleAssumptions assumptions) {
         var bindings = bindingEnumerator.of(claimType, () -> LassoDecider::evaluatePredicates);
         var warnings = new ArrayList<String>();
         boolean hasPendingObligation = false;
@@ -61,9 +62,9 @@ final class LassoDecider {
                             bindingBatch.size() == 1
                                     ? Suppliers.ofInstance(evaluateInParallel(binding, workerPool))
                                     : () -> evaluateInAllStates(binding);
-                    searchTasks.add(() ->
-                            searchForLasso(
-                                    claimType, binding, predicates.get(), fairnessAssumptions));
+                    var search = new LassoSearch(stateGraph, fairnessAssumptions, assumptions);
+                    searchTasks.add(
+                            () -> searchForLasso(claimType, binding, predicates.get(), search));
                 }
                 for (var searchResult : workerPool.runAll(searchTasks)) {
                     hasPendingObligation |= searchResult.hasPendingObligation;
@@ -88,6 +89,24 @@ final class LassoDecider {
         }
         return new LivenessClaimResult(
                 claimType.name(), new LivenessVerdict.Holds(), bindings.size(), warnings);
+    }
+
+    /// Returns the states in which the goal of some tuple is pending. For an
+    /// [EventuallyAlways] claim, these are the states in which a tuple is false.
+    BitSet pendingStates(ClaimType claimType) {
+        var states = new BitSet(stateGraph.size());
+        var searchPlan = stateGraph.limits().searchPlan();
+        try (var workerPool = new WorkerPool(stateGraph.transitionTables(), searchPlan, () -> {})) {
+            for (var binding :
+                    bindingEnumerator.of(claimType, () -> LassoDecider::evaluatePredicates)) {
+                var pattern = violationPattern(claimType, evaluateInParallel(binding, workerPool));
+                states.or(
+                        claimType.is(EventuallyAlways.class)
+                                ? pattern.acceptingStates()
+                                : pattern.triggerStates());
+            }
+        }
+        return states;
     }
 
     /// Returns the states in which the claim would change its value after the last tick.
@@ -115,17 +134,11 @@ final class LassoDecider {
             Optional<LassoSearch.FoundLasso> lasso) {}
 
     private LassoSearchResult searchForLasso(
-            ClaimType claimType,
-            FixedTuple binding,
-            byte[] predicatesByState,
-            List<Fairness> fairnessAssumptions) {
+            ClaimType claimType, FixedTuple binding, byte[] predicatesByState, LassoSearch search) {
         var pattern = violationPattern(claimType, predicatesByState);
         boolean hasPendingObligation =
                 !pattern.triggerStates().isEmpty() && !pattern.acceptingStates().isEmpty();
-        return new LassoSearchResult(
-                binding,
-                hasPendingObligation,
-                new LassoSearch(stateGraph, fairnessAssumptions).findLasso(pattern));
+        return new LassoSearchResult(binding, hasPendingObligation, search.findLasso(pattern));
     }
 
     private LivenessClaimResult violationResult(

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.liveness;
 import dev.ironwright.explorer.Lasso;
 import dev.ironwright.protocols.Fairness;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,12 +13,22 @@ final class LassoSearch {
     private final StateGraph stateGraph;
     private final SuccessorBuffer successorBuffer;
     private final FairnessConditions fairnessConditions;
+    private final CycleAssumptions assumptions;
 
     /// @param fairnessAssumptions the fairness assumptions
     LassoSearch(StateGraph stateGraph, List<Fairness> fairnessAssumptions) {
+        this(stateGraph, fairnessAssumptions, CycleAssumptions.NONE);
+    }
+
+    LassoSearch(
+            StateGraph stateGraph,
+            List<Fairness> fairnessAssumptions,
+            CycleAssumptions assumptions) {
         this.stateGraph = stateGraph;
+        this.assumptions = assumptions;
         successorBuffer = new SuccessorBuffer(stateGraph);
-        fairnessConditions = new FairnessConditions(fairnessAssumptions);
+        fairnessConditions =
+                new FairnessConditions(fairnessAssumptions, assumptions.fairnessLimit());
     }
 
     /// A liveness counterexample and the index of the state in which its cycle begins.
@@ -32,9 +43,7 @@ final class LassoSearch {
         }
         var violationRegion = new ViolationRegion(stateGraph, successorBuffer, violationPattern);
         var regionStates = violationRegion.orderedStates();
-        var fairComponentByState =
-                new FairSccFinder(successorBuffer, fairnessConditions, stateGraph.size())
-                        .findFairComponents(regionStates, violationPattern.acceptingStates());
+        var fairComponentByState = fairComponentsIn(regionStates, violationPattern);
         for (int stateIndex : regionStates) {
             if (fairComponentByState[stateIndex] != 0) {
                 stateGraph.requirePaths();
@@ -52,5 +61,23 @@ final class LassoSearch {
             }
         }
         return Optional.empty();
+    }
+
+    /// Returns true if there is a lasso, for which the graph needs no paths.
+    ///
+    /// @throws LivenessLimits.LimitReachedException if a limit is reached
+    boolean hasLasso(ViolationPattern pattern) {
+        var region = new ViolationRegion(stateGraph, successorBuffer, pattern);
+        return Arrays.stream(fairComponentsIn(region.orderedStates(), pattern))
+                .anyMatch(component -> component != 0);
+    }
+
+    private int[] fairComponentsIn(int[] regionStates, ViolationPattern pattern) {
+        var cycleStates =
+                assumptions.equals(CycleAssumptions.NONE)
+                        ? regionStates
+                        : Arrays.stream(regionStates).filter(assumptions.holdIn()).toArray();
+        return new FairSccFinder(successorBuffer, fairnessConditions, stateGraph.size())
+                .findFairComponents(cycleStates, pattern.acceptingStates());
     }
 }

@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Lasso.Duty;
 import dev.ironwright.explorer.Lasso.Met;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.protocols.Packet;
 
@@ -87,7 +88,7 @@ final class LassoTraceBuilder {
             boolean isWorthReporting =
                     switch (evidence.how()) {
                         case TAKEN, DISABLED -> true;
-                        case NEVER_ENABLED, CHANGES_NOTHING ->
+                        case NEVER_ENABLED, CHANGES_NOTHING, EXEMPT ->
                                 !(fairnessConditions.get(conditionId).actionOrPacket()
                                         instanceof Packet<?>);
                     };
@@ -111,8 +112,8 @@ final class LassoTraceBuilder {
         return stutteringConditionIds;
     }
 
-    /// Explains why a cycle satisfies a fairness condition: the action is taken, is disabled,
-    /// or changes nothing.
+    /// Explains why a cycle satisfies a fairness condition: the action is taken, is exempt, is
+    /// disabled, or changes nothing.
     ///
     /// @param stutteringByState the result of [#stutteringConditions] for each state of the cycle
     private Duty evidenceFor(
@@ -123,15 +124,20 @@ final class LassoTraceBuilder {
             List<BitSet> stutteringByState) {
         var conditionLabel = fairnessConditions.get(conditionId).label();
         for (int i = 0; i < cycle.size(); i++) {
-            if (satisfiesCondition(cycle.get(i), conditionId)) {
+            if (satisfiesCondition(cycle.get(i).event(), conditionId)) {
                 return new Duty(conditionLabel, Met.TAKEN, loopStartIndex + i + 1);
             }
         }
         var notEnabledPositions =
                 IntStream.range(0, cycleStates.size())
-                        .filter(i -> !enablesCondition(cycleStates.get(i), conditionId))
+                        .filter(i -> !hasStepOf(conditionId, cycleStates.get(i), false))
                         .boxed()
                         .toList();
+        for (int position : notEnabledPositions) {
+            if (hasStepOf(conditionId, cycleStates.get(position), true)) {
+                return new Duty(conditionLabel, Met.EXEMPT, loopStartIndex + position);
+            }
+        }
         var firstDisabledPosition =
                 notEnabledPositions.stream()
                         .filter(i -> !stutteringByState.get(i).get(conditionId))
@@ -153,8 +159,8 @@ final class LassoTraceBuilder {
                         loopStartIndex + notEnabledPositions.getFirst());
     }
 
-    private boolean satisfiesCondition(StateGraphEdge edge, int conditionId) {
-        for (int satisfiedConditionId : fairnessConditions.conditionIdsOf(edge.event())) {
+    private boolean satisfiesCondition(Event event, int conditionId) {
+        for (int satisfiedConditionId : fairnessConditions.conditionIdsOf(event)) {
             if (satisfiedConditionId == conditionId) {
                 return true;
             }
@@ -162,15 +168,14 @@ final class LassoTraceBuilder {
         return false;
     }
 
-    private boolean enablesCondition(int stateIndex, int conditionId) {
+    /// @param isExempt whether to consider only the exempt steps, or only the others
+    private boolean hasStepOf(int conditionId, int stateIndex, boolean isExempt) {
         int successorCount = successorBuffer.loadSuccessors(stateIndex);
         for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
-            for (int satisfiedConditionId :
-                    fairnessConditions.conditionIdsOf(
-                            successorBuffer.fairnessEvent(successorIndex))) {
-                if (satisfiedConditionId == conditionId) {
-                    return true;
-                }
+            var event = successorBuffer.fairnessEvent(successorIndex);
+            if (satisfiesCondition(event, conditionId)
+                    && fairnessConditions.isExempt(event) == isExempt) {
+                return true;
             }
         }
         return false;

@@ -1,11 +1,15 @@
 package dev.ironwright.invariants.liveness;
 
+import dev.ironwright.explorer.Verdict;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.Fairness;
 import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -21,6 +25,7 @@ final class LivenessClaimDecider {
     private final StateGraph stateGraph;
     private final List<Fairness> fairnessAssumptions;
     private final LassoDecider lassoDecider;
+    private final Map<ClaimType, BitSet> falseStatesByAssumption = new HashMap<>();
     private boolean hasScannedAllStates;
 
     LivenessClaimDecider(StateGraph stateGraph, List<Fairness> fairnessAssumptions) {
@@ -31,27 +36,56 @@ final class LivenessClaimDecider {
 
     /// Decides a claim. The result is undecided if a limit is reached.
     LivenessClaimResult decideWithinLimits(ClaimType claimType) {
+        var tables = stateGraph.transitionTables();
+        var assumptions =
+                AssumptionRules.supportedAssumptionsOf(tables.instance().model(), claimType);
         if (stateGraph.reachedLimit().isPresent()) {
-            return new LivenessClaimResult(
-                    claimType.name(),
-                    new LivenessVerdict.Undecided(stateGraph.reachedLimit().get()),
-                    0,
-                    List.of());
+            return undecided(claimType, stateGraph.reachedLimit().get());
         }
         try {
-            return stateGraph
-                    .limits()
-                    .enforceDuring(stateGraph.transitionTables(), () -> decide(claimType));
+            return stateGraph.limits().enforceDuring(tables, () -> decide(claimType, assumptions));
         } catch (LivenessLimits.LimitReachedException e) {
-            return new LivenessClaimResult(
-                    claimType.name(), new LivenessVerdict.Undecided(e.limit()), 0, List.of());
+            return undecided(claimType, e.limit());
         }
     }
 
-    private LivenessClaimResult decide(ClaimType claimType) {
+    private static LivenessClaimResult undecided(ClaimType claimType, Verdict.Limit limit) {
+        var result =
+                new LivenessClaimResult(
+                        claimType.name(), new LivenessVerdict.Undecided(limit), 0, List.of());
+        return claimType.assumptions().isEmpty()
+                ? result
+                : result.withWitness(AssumptionWitness.UNKNOWN, List.of());
+    }
+
+    private LivenessClaimResult decide(ClaimType claimType, List<ClaimType> assumptions) {
         var clockDependentStates = lassoDecider.clockDependentStates(claimType);
+        assumptions.forEach(it -> clockDependentStates.or(lassoDecider.clockDependentStates(it)));
         stateGraph.setClockDependentStates(clockDependentStates);
-        var lassoResult = lassoDecider.decide(claimType, fairnessAssumptions);
+        if (assumptions.isEmpty()) {
+            return decideUnder(claimType, CycleAssumptions.NONE, clockDependentStates);
+        }
+        var behaviours =
+                new AssumedBehaviours(
+                        stateGraph,
+                        fairnessAssumptions,
+                        assumptions,
+                        it ->
+                                falseStatesByAssumption.computeIfAbsent(
+                                        it, lassoDecider::pendingStates));
+        var result = decideUnder(claimType, behaviours.cycleAssumptions(), clockDependentStates);
+        if (result.verdict() instanceof LivenessVerdict.Violated
+                || behaviours.visitAnyOf(lassoDecider.pendingStates(claimType))) {
+            return result.withWitness(AssumptionWitness.FOUND, List.of());
+        }
+        return result.verdict() instanceof LivenessVerdict.Holds
+                ? result.withWitness(AssumptionWitness.NONE, List.of(behaviours.vacuityWarning()))
+                : result.withWitness(AssumptionWitness.UNKNOWN, List.of());
+    }
+
+    private LivenessClaimResult decideUnder(
+            ClaimType claimType, CycleAssumptions assumptions, BitSet clockDependentStates) {
+        var lassoResult = lassoDecider.decide(claimType, fairnessAssumptions, assumptions);
         var claimResult =
                 claimType.is(Chain.class)
                         ? withProofChainReports(claimType, lassoResult)
@@ -64,7 +98,7 @@ final class LivenessClaimDecider {
             reachedBoundNames.add(LivenessClaimResult.CLOCK_BOUND_NAME);
         }
         return reachedBoundNames.isEmpty()
-                ? claimResult.withUnneededFairness(unneededFairness(claimType))
+                ? claimResult.withUnneededFairness(unneededFairness(claimType, assumptions))
                 : claimResult.withTruncatingBounds(List.copyOf(reachedBoundNames));
     }
 
@@ -106,7 +140,7 @@ final class LivenessClaimDecider {
 
     /// Returns each fairness assumption that can be removed on its own without violating the
     /// claim.
-    private List<String> unneededFairness(ClaimType claimType) {
+    private List<String> unneededFairness(ClaimType claimType, CycleAssumptions assumptions) {
         var unneededAssumptions = new ArrayList<String>();
         for (int i = 0;
                 stateGraph.size() <= MAX_STATES_TO_MINIMIZE_FAIRNESS
@@ -114,16 +148,17 @@ final class LivenessClaimDecider {
                 i++) {
             var remainingFairness = new ArrayList<>(fairnessAssumptions);
             var omittedAssumption = remainingFairness.remove(i);
-            if (holdsUnder(claimType, remainingFairness)) {
+            if (holdsUnder(claimType, remainingFairness, assumptions)) {
                 unneededAssumptions.add(HelpfulSteps.describe(omittedAssumption));
             }
         }
         return unneededAssumptions;
     }
 
-    private boolean holdsUnder(ClaimType claimType, List<Fairness> assumptions) {
+    private boolean holdsUnder(
+            ClaimType claimType, List<Fairness> fairness, CycleAssumptions assumptions) {
         try {
-            return lassoDecider.decide(claimType, assumptions).verdict()
+            return lassoDecider.decide(claimType, fairness, assumptions).verdict()
                     instanceof LivenessVerdict.Holds;
         } catch (StateGraph.MissingPathsException _) {
             return false; // There is a counterexample, whose trace is not needed.

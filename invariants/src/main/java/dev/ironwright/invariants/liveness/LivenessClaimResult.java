@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.protocols.Values;
 
 import java.util.List;
 
@@ -13,6 +14,8 @@ import java.util.List;
 ///   claim
 /// @param chainReports for a proof chain, the results of its links for each binding
 /// @param truncatingBounds the bounds without which the claim might be violated
+/// @param assumptionWitness whether a fair behaviour satisfies the claim's assumptions and
+///   triggers it
 public record LivenessClaimResult(
         String claimName,
         LivenessVerdict verdict,
@@ -20,7 +23,8 @@ public record LivenessClaimResult(
         List<String> warnings,
         List<String> unneededFairness,
         List<ProofChainReport> chainReports,
-        List<String> truncatingBounds) {
+        List<String> truncatingBounds,
+        AssumptionWitness assumptionWitness) {
 
     /// The name of the clocks' bound in reports.
     public static final String CLOCK_BOUND_NAME = "the last tick";
@@ -28,7 +32,15 @@ public record LivenessClaimResult(
     /// Creates a result without link reports.
     LivenessClaimResult(
             String claimName, LivenessVerdict verdict, int bindingCount, List<String> warnings) {
-        this(claimName, verdict, bindingCount, warnings, List.of(), List.of(), List.of());
+        this(
+                claimName,
+                verdict,
+                bindingCount,
+                warnings,
+                List.of(),
+                List.of(),
+                List.of(),
+                AssumptionWitness.NOT_NEEDED);
     }
 
     /// Returns a copy with the given unneeded fairness assumptions.
@@ -40,7 +52,21 @@ public record LivenessClaimResult(
                 warnings,
                 unneededAssumptions,
                 chainReports,
-                truncatingBounds);
+                truncatingBounds,
+                assumptionWitness);
+    }
+
+    /// Returns a copy with the outcome of the search for a witness, and further warnings.
+    LivenessClaimResult withWitness(AssumptionWitness witness, List<String> addedWarnings) {
+        return new LivenessClaimResult(
+                claimName,
+                verdict,
+                bindingCount,
+                Values.concat(warnings, addedWarnings),
+                unneededFairness,
+                chainReports,
+                truncatingBounds,
+                witness);
     }
 
     /// Returns a copy with the given verdict and link reports.
@@ -53,7 +79,8 @@ public record LivenessClaimResult(
                 warnings,
                 unneededFairness,
                 newChainReports,
-                truncatingBounds);
+                truncatingBounds,
+                assumptionWitness);
     }
 
     /// Returns the result for a truncated graph, in which finding nothing decides nothing.
@@ -69,7 +96,8 @@ public record LivenessClaimResult(
                 warnings,
                 unneededFairness,
                 chainReports,
-                boundNames);
+                boundNames,
+                assumptionWitness);
     }
 
     /// Returns the fairness assumptions that the chain's links use, or none unless the links

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.liveness;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.Fairness;
@@ -15,12 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// An explicit state graph with a naive fair-cycle search, used as a reference for liveness
 /// tests.
 final class ReferenceLivenessGraph {
 
     private final List<Fairness> fairness;
+    private final Predicate<Step> isExempt;
     private final int initialStateCount;
     private final List<GlobalState> states = new ArrayList<>();
     private final List<List<NumberedStep>> edges = new ArrayList<>();
@@ -33,6 +36,13 @@ final class ReferenceLivenessGraph {
     private record FairnessCondition(int declarationIndex, boolean strong, List<Object> subject) {}
 
     ReferenceLivenessGraph(Instance instance, Predicate<GlobalState> admitted) {
+        this(instance, admitted, _ -> false);
+    }
+
+    /// @param isExempt selects the steps that enable no fairness condition
+    ReferenceLivenessGraph(
+            Instance instance, Predicate<GlobalState> admitted, Predicate<Step> isExempt) {
+        this.isExempt = isExempt;
         fairness = instance.setup().fairness();
         var stepper = new SuccessorGenerator(instance);
         stepper.initialStates().stream().filter(admitted).forEach(states::add);
@@ -77,13 +87,45 @@ final class ReferenceLivenessGraph {
     /// stays `within`, and satisfies `recurring` infinitely often.
     boolean hasFairBehaviour(
             IntPredicate startCondition, IntPredicate within, IntPredicate recurring) {
+        return hasFairBehaviour(startCondition, within, recurring, _ -> true);
+    }
+
+    /// Also requires the behaviour to satisfy `assumed` from some point on.
+    boolean hasFairBehaviour(
+            IntPredicate startCondition,
+            IntPredicate within,
+            IntPredicate recurring,
+            IntPredicate assumed) {
         var from = new BitSet();
         for (int state = 0; state < states.size(); state++) {
             from.set(state, startCondition.test(state));
         }
         var reached = new BitSet();
         from.stream().forEach(state -> reached.or(reachableFrom(state, within)));
+        IntStream.range(0, states.size()).filter(assumed.negate()).forEach(reached::clear);
         return hasFairCycleWithin(reached, recurring);
+    }
+
+    /// Returns whether a lasso is a path of this graph whose loop is fair.
+    boolean isFairLasso(Lasso lasso) {
+        var path = lasso.trace().states().stream().map(states::indexOf).toList();
+        var taken = new HashSet<FairnessCondition>();
+        for (int i = 0; i + 1 < path.size(); i++) {
+            var step = lasso.trace().transitions().get(i).step();
+            var edge = new NumberedStep(step, path.get(i + 1), states.get(path.get(i)));
+            if (!edges(path.get(i)).contains(edge)) {
+                return false;
+            }
+            taken.addAll(i < lasso.loop() ? Set.of() : conditions(edge));
+        }
+        var loop = path.subList(lasso.loop(), path.size());
+        return isInitial(path.getFirst())
+                && loop.getFirst().equals(loop.getLast())
+                && loop.stream()
+                        .flatMap(state -> enabled(state).stream())
+                        .filter(it ->
+                                it.strong || loop.stream().allMatch(s -> enabled(s).contains(it)))
+                        .allMatch(taken::contains);
     }
 
     private BitSet reachableFrom(int from, IntPredicate within) {
@@ -147,7 +189,9 @@ final class ReferenceLivenessGraph {
 
     private Set<FairnessCondition> enabled(int state) {
         var enabled = new HashSet<FairnessCondition>();
-        edges(state).forEach(edge -> enabled.addAll(conditions(edge)));
+        edges(state).stream()
+                .filter(edge -> !isExempt.test(edge.step))
+                .forEach(edge -> enabled.addAll(conditions(edge)));
         return enabled;
     }
 

@@ -10,6 +10,7 @@ import dev.ironwright.invariants.liveness.ExecutionChecker;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.workbench.explore.tree.StepMatcher;
 import dev.ironwright.workbench.run.ConfiguredModel;
@@ -192,17 +193,27 @@ final class ReplayRun {
         }
         var lasso = new Lasso(trace, loopStart, List.of());
         var checker = new ExecutionChecker(subject.instance());
-        var fairness = checker.violatedFairness(lasso);
-        if (fairness.isPresent()) {
-            return inconclusive("is now unfair: excluded by " + fairness.get(), "");
+        Optional<String> firstExclusion = Optional.empty();
+        for (var claim : subject.instance().model().claims()) {
+            if (isRecordedClaim(claim.name()) && isTemporal(claim.name())) {
+                var exclusion = exclusionOf(lasso, claim, checker);
+                if (exclusion.isEmpty() && checker.refutes(lasso, claim)) {
+                    return reproduced(claim.name(), display(TitledTrace.of(claim.name(), lasso)));
+                }
+                firstExclusion = firstExclusion.or(() -> exclusion);
+            }
         }
-        return subject.instance().model().claims().stream()
-                .filter(claim -> isRecordedClaim(claim.name()) && isTemporal(claim.name()))
-                .filter(claim -> checker.refutes(lasso, claim))
-                .findFirst()
-                .map(claim ->
-                        reproduced(claim.name(), display(TitledTrace.of(claim.name(), lasso))))
-                .orElseGet(this::notViolated);
+        return firstExclusion.map(it -> inconclusive(it, "")).orElseGet(this::notViolated);
+    }
+
+    /// Returns the reason why a claim does not apply to a lasso, if there is one.
+    private static Optional<String> exclusionOf(
+            Lasso lasso, ClaimType claim, ExecutionChecker checker) {
+        return checker.violatedFairness(lasso, claim)
+                .map("is now unfair: excluded by "::concat)
+                .or(() ->
+                        checker.violatedAssumption(lasso, claim)
+                                .map("is now excluded by the assumption "::concat));
     }
 
     private Replay reproduced(String claimName, Optional<DisplayedTrace> counterexample) {

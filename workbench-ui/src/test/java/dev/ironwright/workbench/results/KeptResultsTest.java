@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.results;
 
+import static dev.ironwright.workbench.fixtures.Payments.ASSUMING;
 import static dev.ironwright.workbench.fixtures.Payments.FIXED;
 import static dev.ironwright.workbench.fixtures.Payments.SOURCE;
 
@@ -177,6 +178,13 @@ class KeptResultsTest {
                 "is now unfair: excluded by weakly fair Book of bank0",
                 source.replace("/* fairness */", ".weaklyFair(Book.class)"));
         assertReplay("no longer violates Booked", source.replace("== 1", "<= 1"));
+    }
+
+    @Test
+    void lassoIsCheckedAgainstTheAssumptionsOfItsClaim() throws IOException {
+        check(ASSUMING.replace("bank.state().total > 0", "true"));
+        assertReplay("is now excluded by the assumption Settled", ASSUMING);
+        assertReplay("still violates Booked", ASSUMING.replace("total > 0; }", "total == 0; }"));
     }
 
     @Test

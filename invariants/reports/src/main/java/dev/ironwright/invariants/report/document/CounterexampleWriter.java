@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.liveness.GoalObstacle;
+import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.invariants.report.DisabledActionSummary;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
@@ -16,6 +17,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.loader.Sources;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
@@ -95,12 +97,13 @@ public record CounterexampleWriter(Instance instance, Sources sources, DocumentB
         return "%s (%s%s)".formatted(title, formatCount(trace.length(), "state"), shrinkNote);
     }
 
-    /// Adds a liveness counterexample, and how it satisfies each fairness condition.
+    /// Adds a liveness counterexample, and how it satisfies the assumptions and fairness.
     public void addLasso(String claimName, Lasso lasso) {
         var trace = TitledTrace.of(claimName, lasso);
         out.add(
                 new DocumentBlock.FullTrace(
                         "Counterexample that " + trace.detail(), instance, trace));
+        instance.model().claim(claimName).ifPresent(this::addSatisfiedAssumptions);
         if (lasso.duties().isEmpty()) {
             out.addText(
                     "This behaviour is allowed, because no fairness condition"
@@ -122,11 +125,22 @@ public record CounterexampleWriter(Instance instance, Sources sources, DocumentB
                         case NEVER_ENABLED -> "never enabled in the loop";
                         case CHANGES_NOTHING ->
                                 "enabled in state " + stateNumber + ", but changes nothing there";
+                        case EXEMPT ->
+                                "enabled in state " + stateNumber + ", but exempt by assumption";
                     };
             out.addText(
                     Severity.GOOD,
                     1,
                     formatCondition(fairnessEvidence.condition(), packets) + ": " + explanation);
+        }
+    }
+
+    private void addSatisfiedAssumptions(ClaimType claim) {
+        if (!claim.assumptions().isEmpty()) {
+            out.addHeading("The loop satisfies the assumptions");
+            for (var it : claim.assumptions()) {
+                out.addText(Severity.GOOD, 1, it.name() + ": " + AssumptionText.wordsOf(it));
+            }
         }
     }
 

@@ -1,0 +1,55 @@
+package dev.ironwright.invariants.liveness;
+
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.claims.ClaimEvaluator;
+import dev.ironwright.protocols.FairOnly;
+import dev.ironwright.protocols.model.ClaimType;
+
+import java.util.Collections;
+import java.util.List;
+
+/// The steps that the [FairOnly] assumptions of a claim exempt from fairness. Such a step
+/// never enables a fairness condition, but taking it still satisfies one. Thread-safe.
+final class FairnessLimit {
+    static final FairnessLimit NONE = new FairnessLimit(List.of());
+
+    private final List<Part> parts;
+
+    private record Part(ClaimEvaluator evaluator, FairOnly assumption) {
+        boolean covers(Step.Taken step) {
+            return evaluator.invokeClaimMethod(
+                            assumption, "runs", () -> assumption.runs(step.host()))
+                    && evaluator.invokeClaimMethod(
+                            assumption,
+                            "delivers",
+                            () -> step.received().map(assumption::delivers).orElse(true));
+        }
+    }
+
+    private FairnessLimit(List<Part> parts) {
+        this.parts = parts;
+    }
+
+    static FairnessLimit of(Tables tables, List<ClaimType> assumptions) {
+        return new FairnessLimit(
+                assumptions.stream()
+                        .filter(it -> it.is(FairOnly.class))
+                        .map(it -> instantiate(tables, it))
+                        .toList());
+    }
+
+    private static Part instantiate(Tables tables, ClaimType type) {
+        var evaluator = new ClaimEvaluator(tables, type);
+        var components = Collections.nCopies(type.components().size(), tables.instance().bounds());
+        return new Part(evaluator, (FairOnly) evaluator.instantiateClaim(components));
+    }
+
+    boolean isEmpty() {
+        return parts.isEmpty();
+    }
+
+    boolean exempts(Step step) {
+        return step instanceof Step.Taken taken && !parts.stream().allMatch(it -> it.covers(taken));
+    }
+}
