@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.options.SearchOptions;
+import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.invariants.report.CheckWarnings;
 import dev.ironwright.invariants.report.ExpectedVerdict;
 import dev.ironwright.invariants.report.SearchBounds;
@@ -225,7 +226,9 @@ public final class ProtocolCheck {
                     expectation.toString(),
                     ExpectedVerdict.formatVerdict(report.verdict()));
         }
-        var boundsText = new SearchBounds(instance).describeAllBounds();
+        var boundsText =
+                AssumptionText.sentencesFor(instance.model().claims())
+                        + new SearchBounds(instance).describeAllBounds();
         if (!boundsText.isEmpty()) {
             System.err.println(modelName() + ": " + report.verdict().label() + "." + boundsText);
         }
@@ -266,9 +269,15 @@ public final class ProtocolCheck {
         return model.within(allSettings, network);
     }
 
+    /// Runs the check, and prints the warnings about its liveness claims.
     private static Report runModelCheck(Instance instance, Plan plan) {
-        return LivenessChecker.check(instance, plan, new Control(), Progress.Listener.SILENT)
-                .report();
+        var result = LivenessChecker.check(instance, plan, new Control(), Progress.Listener.SILENT);
+        for (var claim : result.claimResults()) {
+            claim.warnings()
+                    .forEach(it ->
+                            System.err.println("Warning: " + claim.claimName() + " " + it + "."));
+        }
+        return result.report();
     }
 
     private String modelName() {

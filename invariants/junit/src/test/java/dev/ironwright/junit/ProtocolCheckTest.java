@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.AssertionFailedError;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -46,6 +49,34 @@ class ProtocolCheckTest {
             @Override
             public Outcome<Host> step(Host self, Local at) {
                 return self.count < 0 ? skip("wrapped round") : to(new Host(self.count + 1));
+            }
+        }
+    }
+
+    /// Satisfies its claim only because the assumption is false.
+    static final class Hopeful implements Protocol<Hopeful.None> {
+        record None() {}
+
+        record Lamp(boolean lit) {}
+
+        @Override
+        public Setup setup(None bounds) {
+            return new Setup().hosts(Lamp.class, 1, _ -> Outcome.to(new Lamp(false))).mayStop();
+        }
+
+        @Assumed("the lamp stays lit")
+        record StaysLit(At<Lamp> lamp) implements EventuallyAlways {
+            @Override
+            public boolean holds() {
+                return lamp.state().lit;
+            }
+        }
+
+        @Proof(uses = StaysLit.class)
+        record LightsUp(At<Lamp> lamp) implements Eventually {
+            @Override
+            public boolean holds() {
+                return lamp.state().lit;
             }
         }
     }
@@ -92,6 +123,21 @@ class ProtocolCheckTest {
                 message.contains("inconclusive") && message.contains("step constraint Few"),
                 message);
         assertHolds(new Bounded(), new Bounded.Choice(true));
+    }
+
+    @Test
+    void passingCheckPrintsItsAssumptionsAndVacuity() {
+        var originalErr = System.err;
+        var output = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
+        try {
+            assertHolds(new Hopeful());
+        } finally {
+            System.setErr(originalErr);
+        }
+        var text = output.toString(StandardCharsets.UTF_8);
+        assertTrue(text.contains("Assumed for LightsUp: the lamp stays lit (StaysLit)."), text);
+        assertTrue(text.contains("Warning: LightsUp holds vacuously: "), text);
     }
 
     @Test

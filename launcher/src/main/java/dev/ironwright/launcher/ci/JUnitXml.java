@@ -76,15 +76,23 @@ public final class JUnitXml {
         xmlWriter.writeAttribute("classname", sanitize(modelName));
         xmlWriter.writeAttribute("name", sanitize(finding.name()));
         switch (finding.outcome()) {
-            case HOLDS -> {}
+            case HOLDS -> {
+                if (!finding.message().isEmpty()) {
+                    writeMessage("system-out", finding, xmlWriter);
+                }
+            }
             case FAILS -> writeFailure("failure", finding, xmlWriter);
             case ERROR -> writeFailure("error", finding, xmlWriter);
-            case UNDECIDED -> {
-                xmlWriter.writeStartElement("skipped");
-                xmlWriter.writeCharacters(sanitize(finding.message()));
-                xmlWriter.writeEndElement();
-            }
+            case UNDECIDED -> writeMessage("skipped", finding, xmlWriter);
         }
+        xmlWriter.writeEndElement();
+    }
+
+    private static void writeMessage(
+            String elementName, CiFinding finding, XMLStreamWriter xmlWriter)
+            throws XMLStreamException {
+        xmlWriter.writeStartElement(elementName);
+        xmlWriter.writeCharacters(sanitize(finding.message()));
         xmlWriter.writeEndElement();
     }
 

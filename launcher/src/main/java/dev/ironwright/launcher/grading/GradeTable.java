@@ -126,7 +126,7 @@ public record GradeTable(CourseLab lab, List<Grade> grades) {
                             lab.levels().get(i).name(),
                             outcome.hasPassed() ? CiFinding.Outcome.HOLDS : CiFinding.Outcome.FAILS,
                             "",
-                            outcome.message(),
+                            outcome.hasPassed() ? "" : outcome.message(),
                             outcome.detail(),
                             Optional.empty(),
                             List.of()));

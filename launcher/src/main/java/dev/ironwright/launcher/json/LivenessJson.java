@@ -7,6 +7,8 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.ProofLinkReport;
+import dev.ironwright.invariants.report.AssumptionText;
+import dev.ironwright.protocols.model.Model;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,11 @@ record LivenessJson(
             List<String> unneeded,
             List<String> provedBy,
             List<List<ChainLinkJson>> chains,
-            List<String> truncatedBy) {}
+            List<String> truncatedBy,
+            List<AssumptionJson> assumes,
+            @Nullable String witness) {}
+
+    record AssumptionJson(String name, String description) {}
 
     record ChainLinkJson(
             String link,
@@ -46,15 +52,17 @@ record LivenessJson(
             String condition, @SerializedName("met") String satisfiedBy, int state) {}
 
     static LivenessJson of(LivenessReport result) {
+        var model = result.report().instance().model();
         return new LivenessJson(
-                Json.mapToList(result.claimResults(), LivenessJson::temporalClaim),
+                Json.mapToList(result.claimResults(), it -> temporalClaim(model, it)),
                 result.fairnessWarnings(),
                 result.report().verdict() instanceof Verdict.NotLive(var _, var _, var lasso)
                         ? lassoLoop(lasso)
                         : null);
     }
 
-    private static TemporalClaim temporalClaim(LivenessClaimResult claimResult) {
+    private static TemporalClaim temporalClaim(Model model, LivenessClaimResult claimResult) {
+        var assumptions = model.assumptionsOf(model.claim(claimResult.claimName()).orElseThrow());
         return new TemporalClaim(
                 claimResult.claimName(),
                 claimResult.verdict().label(),
@@ -65,7 +73,11 @@ record LivenessJson(
                 Json.mapToList(
                         claimResult.chainReports(),
                         chain -> Json.mapToList(chain.linkReports(), LivenessJson::chainLinkJson)),
-                claimResult.truncatingBounds());
+                claimResult.truncatingBounds(),
+                Json.mapToList(
+                        assumptions,
+                        it -> new AssumptionJson(it.name(), AssumptionText.wordsOf(it))),
+                assumptions.isEmpty() ? null : Json.kebabCaseName(claimResult.assumptionWitness()));
     }
 
     private static ChainLinkJson chainLinkJson(ProofLinkReport linkReport) {

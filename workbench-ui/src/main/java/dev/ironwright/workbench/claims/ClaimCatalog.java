@@ -6,6 +6,7 @@ import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
@@ -35,7 +36,8 @@ final class ClaimCatalog {
             ClaimKind kind,
             boolean isLemma,
             String docComment,
-            Optional<Span> source) {}
+            Optional<Span> source,
+            ClaimType type) {}
 
     ClaimCatalog(Threads threads, Runnable onLemmasFound, Consumer<Throwable> onFailure) {
         job = new BackgroundJob<>(threads);
@@ -129,7 +131,8 @@ final class ClaimCatalog {
                                 ClaimKind.of(it),
                                 Model.isProofOnly(it.record()),
                                 sources.doc(it.record()).orElse("").strip(),
-                                sources.locate(it.record())))
+                                sources.locate(it.record()),
+                                it))
                 .filter(it -> it.kind.canBeOmitted())
                 .sorted(Comparator.comparing(Entry::isLemma).thenComparing(Entry::kind))
                 .toList();

@@ -47,6 +47,10 @@ public record ClaimRow(
     }
 
     private static String shortLabelOf(ClaimStatus status) {
-        return status.contractCount() > 0 ? "assumes contracts" : status.verdict().label();
+        if (status.contractCount() > 0) {
+            return "assumes contracts";
+        }
+        boolean isConditional = status.verdict().isSuccess() && status.hasAssumptions();
+        return status.verdict().label() + (isConditional ? ", assuming…" : "");
     }
 }

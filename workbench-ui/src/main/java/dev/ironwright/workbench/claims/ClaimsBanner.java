@@ -220,14 +220,18 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
                 claimRows.stream()
                         .filter(row -> row.status().verdict() == ClaimVerdict.PROVED)
                         .count();
+        long assumingCount = claimRows.stream().filter(it -> it.status().hasAssumptions()).count();
+        var qualifier =
+                assumingCount == 0 ? "" : " (%d under assumptions)".formatted(assumingCount);
         if (provedCount > 0) {
             return provedCount == claimRows.size()
-                    ? "Proved: every claim of " + modelName.getValue()
-                    : "Proved: %d of the %d claims of %s"
-                            .formatted(provedCount, claimRows.size(), modelName.getValue());
+                    ? "Proved: every claim of " + modelName.getValue() + qualifier
+                    : "Proved: %d of the %d claims of %s%s"
+                            .formatted(
+                                    provedCount, claimRows.size(), modelName.getValue(), qualifier);
         }
         return claimRows.stream().allMatch(row -> row.status().verdict().isSuccess())
-                ? modelName.getValue() + " satisfies all its claims within the bounds"
+                ? modelName.getValue() + " satisfies all its claims within the bounds" + qualifier
                 : modelName.getValue() + ": no violation found";
     }
 

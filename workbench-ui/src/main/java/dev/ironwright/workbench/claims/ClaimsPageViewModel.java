@@ -310,7 +310,7 @@ public final class ClaimsPageViewModel {
                 results.isSearchCurrent(name, inputs.get())
                         ? findingOf(name)
                         : ClaimFinding.UNCHECKED,
-                status,
+                status.withAssumptionsOf(claim.type()),
                 runningTask.get().filter(it -> it.claimNames().contains(name)).isPresent(),
                 claim.isLemma(),
                 results.outdatedStatus(name, status));

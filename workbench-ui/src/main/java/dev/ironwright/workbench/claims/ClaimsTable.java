@@ -98,7 +98,7 @@ final class ClaimsTable extends TableView<ClaimRow> {
                         List.of(
                                 selectionColumn,
                                 nameColumn,
-                                createColumn("Kind", 104, 104, ClaimRow::kindText),
+                                createColumn("Kind", 116, 116, ClaimRow::kindText),
                                 verdictColumn,
                                 proofColumn,
                                 tuplesColumn,

@@ -7,6 +7,7 @@ import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ReportLine;
+import dev.ironwright.workbench.fixtures.Payments;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.state.Page;
@@ -234,6 +235,27 @@ class ClaimsWindowTest {
                             all.stream().filter(it -> it.kind() == ClaimKind.INVARIANT).count()
                                     == lemmas.size() + 1);
             assertTrue(Files.readString(file).contains("record " + lemmas.getLast().name() + "("));
+        }
+    }
+
+    @Tag("integration")
+    @Test
+    void claimThatHoldsByAssumptionNamesIt(@TempDir Path folder) throws IOException {
+        var file = Files.writeString(folder.resolve("Payment.java"), Payments.ASSUMING);
+        var sentence = "Assumed for Booked: the bank settles every payment (Settled).";
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            open(window, file.toString());
+            window.press(KeyCode.F5);
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
+            window.screenshot("42-search-assumptions");
+            assertTrue(window.text(".banner-headline").contains("(1 under assumptions)"));
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
+            selectClaim(window, "Booked");
+            window.until("the assumption", () -> explanationText(window).contains(sentence));
+            window.screenshot("43-claims-assumptions");
+            assertTrue(window.text(".banner-headline").endsWith("(1 under assumptions)"));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.Refinement;
+import dev.ironwright.protocols.Settles;
 import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.model.ClaimType;
@@ -19,6 +20,7 @@ public enum ClaimKind {
     CONSTRAINT("constraint"),
     TEMPORAL("temporal"),
     CHAIN("chain"),
+    LIVENESS_LEMMA("liveness lemma"),
     FINAL("final state");
 
     private final String displayName;
@@ -46,6 +48,9 @@ public enum ClaimKind {
         if (claim.is(Chain.class)) {
             return CHAIN;
         }
+        if (claim.is(Settles.class)) {
+            return LIVENESS_LEMMA;
+        }
         if (claim.is(Temporal.class)) {
             return TEMPORAL;
         }
@@ -64,13 +69,13 @@ public enum ClaimKind {
     public boolean isVacuousIfUnevaluated() {
         return switch (this) {
             case INVARIANT, STEP_INVARIANT, REFINEMENT, GOAL -> true;
-            case CONSTRAINT, FINAL, TEMPORAL, CHAIN -> false;
+            case CONSTRAINT, FINAL, TEMPORAL, CHAIN, LIVENESS_LEMMA -> false;
         };
     }
 
     /// Returns whether this is a liveness claim.
     public boolean isLiveness() {
-        return this == TEMPORAL || this == CHAIN;
+        return this == TEMPORAL || this == CHAIN || this == LIVENESS_LEMMA;
     }
 
     /// Returns whether such a claim can be omitted without changing the model's behaviour.

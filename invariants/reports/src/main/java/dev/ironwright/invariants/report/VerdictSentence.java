@@ -10,6 +10,8 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.options.ProgramName;
 import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
 
 import java.math.BigInteger;
 import java.util.List;
@@ -91,7 +93,8 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
     /// Returns the bounds, assumptions and remedies, as sentences that each follow a space.
     public String qualifications() {
         return switch (report.verdict()) {
-            case Verdict.Holds _, Verdict.Unreached _ -> uncheckedNote() + pruningNote();
+            case Verdict.Holds _ -> assumptionsNote() + uncheckedNote() + pruningNote();
+            case Verdict.Unreached _ -> uncheckedNote() + pruningNote();
             case Verdict.HoldsWithin(var limit, var _, var unreachedGoals) ->
                     " This is not a proof."
                             + remedy(limit)
@@ -100,8 +103,11 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                                     : " Goals not reached so far: "
                                             + TextFormat.joinWithAnd(unreachedGoals)
                                             + ".")
+                            + (limit == Verdict.Limit.CONSTRAINT ? assumptionsNote() : "")
                             + pruningNote();
-            case Verdict.NotLive _, Verdict.BrokenLink _ -> searchBounds().describeAssumptions();
+            case Verdict.NotLive(var claimName, var _, var _) ->
+                    loopNote(claimName) + searchBounds().describeAssumptions();
+            case Verdict.BrokenLink _ -> searchBounds().describeAssumptions();
             case Verdict.Deadlock _ ->
                     faultNote() + searchBounds().describeWithoutConstraints() + MAY_STOP_ADVICE;
             case Verdict.Violated _, Verdict.Failed _ -> "";
@@ -137,7 +143,9 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                                 + "."
                                 + (hasUnreachedGoals
                                         ? ""
-                                        : sampledSymmetryNote() + pruningNote())));
+                                        : sampledSymmetryNote()
+                                                + assumptionsNote()
+                                                + pruningNote())));
     }
 
     /// Returns a clause that explains why a limit left a claim undecided.
@@ -217,6 +225,28 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                 : "";
     }
 
+    /// Returns the checked claims that rest on eventual assumptions.
+    private List<ClaimType> claimsWithAssumptions() {
+        return Values.filter(
+                report.instance().model().claims(),
+                it -> !it.assumptions().isEmpty() && !report.uncheckedClaims().contains(it.name()));
+    }
+
+    private String assumptionsNote() {
+        return AssumptionText.sentencesFor(claimsWithAssumptions());
+    }
+
+    private String loopNote(String claimName) {
+        return report.instance()
+                .model()
+                .claim(claimName)
+                .filter(it -> !it.assumptions().isEmpty())
+                .map(it ->
+                        " The behaviour satisfies %s from some point on."
+                                .formatted(AssumptionText.namesOf(it)))
+                .orElse("");
+    }
+
     private String pruningNote() {
         var pruningText = report.remarks().edge().words();
         return (pruningText.isEmpty() ? "" : " " + pruningText)
@@ -250,7 +280,13 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
                             : "")
                     + "; the model has no claims to check";
         }
+        int assumingCount = claimsWithAssumptions().size();
+        var qualifier =
+                assumingCount == claimCount
+                        ? " under assumptions"
+                        : " (%d under assumptions)".formatted(assumingCount);
         return (claimCount == 0 ? "were explored" : "satisfy " + formatCount(claimCount, "claim"))
+                + (assumingCount == 0 ? "" : qualifier)
                 + (goalCount == 0
                         ? ""
                         : ", and "

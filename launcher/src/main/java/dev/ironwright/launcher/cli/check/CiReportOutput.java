@@ -9,6 +9,7 @@ import dev.ironwright.invariants.internal.check.CheckDocument;
 import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
+import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.invariants.report.VerdictSentence;
 import dev.ironwright.invariants.report.Version;
 import dev.ironwright.invariants.report.text.AnsiStyle;
@@ -179,7 +180,8 @@ record CiReportOutput(Console console, OutputFormat format, List<String> command
             var outcome = claimOutcome(claimName);
             var message =
                     switch (outcome) {
-                        case HOLDS, ERROR -> "";
+                        case HOLDS -> AssumptionText.sentencesFor(List.of(claim)).strip();
+                        case ERROR -> "";
                         case FAILS ->
                                 "The claim is violated. Run check --property "
                                         + claimName

@@ -27,6 +27,7 @@ public final class LivenessCommand implements Command {
                 OptionSpecs.listOf(
                         OptionSpecs.setBoundOption(),
                         OptionSpecs.propertyOption(),
+                        OptionSpecs.lemmasOption(),
                         OptionSpecs.networkOption(),
                         OptionSpecs.workersOption(),
                         OptionSpecs.valueOption("--max-depth", "N", "limits the search depth to N"),
@@ -69,7 +70,8 @@ public final class LivenessCommand implements Command {
         var loadedModel =
                 timeLimit.loadWithinLimit(() ->
                         withLivenessClaimsOnly(
-                                checkArguments.modelChoice().load(), checkArguments.modelChoice()));
+                                checkArguments.modelChoice().loadWithLemmas(parsedOptions),
+                                checkArguments.modelChoice()));
         return CheckCommand.checkAndReport(
                 new CheckCommand.CheckRun(checkArguments, loadedModel, timeLimit, parsedOptions),
                 console);

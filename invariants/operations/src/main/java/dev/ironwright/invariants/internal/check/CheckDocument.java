@@ -54,7 +54,7 @@ public record CheckDocument(LivenessReport checkResult, Sources sources, boolean
         report.goals().forEach((goalName, trace) -> addReachedGoal(goalName, trace, out));
         SearchStatistics.addReductions(report, out);
         for (var claimResult : checkResult.claimResults()) {
-            out.addText(LivenessDetails.describeOutcome(claimResult));
+            out.addText(LivenessDetails.describeOutcome(report.instance(), claimResult));
             new LivenessDetails(report.instance(), claimResult, out).addProofChains();
         }
         addCaveats(out);

@@ -9,6 +9,7 @@ import dev.ironwright.invariants.liveness.LivenessClaimResult;
 import dev.ironwright.invariants.liveness.LivenessVerdict;
 import dev.ironwright.invariants.liveness.ProofChainProgress;
 import dev.ironwright.invariants.liveness.ProofLinkReport;
+import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
@@ -23,11 +24,19 @@ public record LivenessDetails(
         Instance instance, LivenessClaimResult claimResult, DocumentBuilder out) {
 
     /// Returns the result as a sentence without its full stop.
-    public static String describeOutcome(LivenessClaimResult claimResult) {
+    public static String describeOutcome(Instance instance, LivenessClaimResult claimResult) {
+        var restriction =
+                instance.model()
+                        .claim(claimResult.claimName())
+                        .filter(it -> !it.assumptions().isEmpty())
+                        .map(it -> " that satisfies " + AssumptionText.namesOf(it))
+                        .orElse("");
         var outcomeText =
                 switch (claimResult.verdict()) {
                     case LivenessVerdict.Holds() ->
-                            "holds in every fair behaviour, for "
+                            "holds in every fair behaviour"
+                                    + restriction
+                                    + ", for "
                                     + formatCount(claimResult.bindingCount(), "tuple");
                     case LivenessVerdict.Violated _ -> "does not hold";
                     case LivenessVerdict.BrokenProofChain(var _, var proofLink) ->

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.internal.generate;
 
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.Reachable;
@@ -89,6 +90,11 @@ record ClaimComparison(
     }
 
     private Optional<String> schedulingGap() {
+        if (!claim.assumptions().isEmpty()) {
+            return Optional.of(
+                    "servers guarantee neither the model's fairness nor "
+                            + AssumptionText.namesOf(claim));
+        }
         return claim.is(Temporal.class)
                 ? Optional.of("servers do not guarantee the model's fairness")
                 : gapIf(

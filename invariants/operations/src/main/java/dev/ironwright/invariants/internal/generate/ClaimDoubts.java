@@ -28,7 +28,9 @@ record ClaimDoubts(
     private static final String OMITTED_CLAIM = "the claim ";
 
     ClaimStatus statusOf(ClaimType claim) {
-        var status = evidence.statusOf(claim.name(), ClaimStatus.of(claim.name(), search));
+        var status =
+                evidence.statusOf(claim.name(), ClaimStatus.of(claim.name(), search))
+                        .withAssumptionsOf(claim);
         return status.verdict().isSuccess() && isRefutedBySample(claim)
                 ? new ClaimStatus(ClaimVerdict.UNKNOWN, "", describeSample(claim.name()))
                 : status;

@@ -15,12 +15,12 @@ enum ServerDifference {
     UNKNOWN_FEATURE(""),
 
     /// A server tries actions in source order and by timers, and undoes a step that throws, so it
-    /// omits executions.
+    /// omits executions. Nothing enforces an eventual assumption.
     SCHEDULING(
             """
             Fault Triggered Reachable LeadsTo Eventually AlwaysEventually EventuallyAlways Chain
             Fairness.Weak Fairness.Strong Fairness.OneOf Fairness.Delivery Fairness.Clocks
-            Fairness.Restart Fairness.Healing Fairness.RoundRobin
+            Fairness.Restart Fairness.Healing Fairness.RoundRobin Assumed
             """),
 
     /// Servers have their own parameter values.
@@ -88,7 +88,7 @@ enum ServerDifference {
             HostAction Receive Invariant Witnessed StepInvariant Refinement Final
             Setup.assumptions Setup.ghost Setup.MayStop Faults Deployment.RequestLimit
             Setup.Symmetry.OfHosts Setup.Symmetry.OfValues
-            AtMost Exploring Opaque Proof Proof.Container ProofOnly Rank
+            AtMost Exploring Opaque Proof Proof.Container ProofOnly Rank Helpful
             Component.Hosts Component.AllHosts Component.Changes Component.Abstraction
             Component.Packets Component.AllPackets Component.AllCopies Component.Inboxes
             Component.SharedVariables Component.GhostVariables Component.TheBounds

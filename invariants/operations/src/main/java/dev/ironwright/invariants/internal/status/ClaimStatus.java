@@ -2,9 +2,13 @@ package dev.ironwright.invariants.internal.status;
 
 import dev.ironwright.invariants.internal.prove.ContractsSection;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
+
+import java.util.List;
 
 /// The verdict on one claim, with its scope.
 ///
@@ -13,6 +17,8 @@ import dev.ironwright.protocols.model.Instance;
 /// @param contractCount the number of tested contracts that a proof assumes
 public record ClaimStatus(
         ClaimVerdict verdict, String scope, String explanation, int contractCount) {
+
+    private static final String ASSUMING = "assuming ";
 
     public static final ClaimStatus UNCHECKED =
             new ClaimStatus(ClaimVerdict.NOT_CHECKED, "", "This claim has not been checked yet.");
@@ -34,9 +40,31 @@ public record ClaimStatus(
 
     /// Returns the status that one search establishes.
     public static ClaimStatus of(String claimName, LivenessReport search) {
-        return search.report().instance().model().claim(claimName).isEmpty()
-                ? NOT_APPLICABLE
-                : new SearchedClaim(claimName, search).status();
+        return search.report()
+                .instance()
+                .model()
+                .claim(claimName)
+                .map(it -> new SearchedClaim(claimName, search).status().withAssumptionsOf(it))
+                .orElse(NOT_APPLICABLE);
+    }
+
+    /// Returns a copy whose scope and explanation name the claim's eventual assumptions, if
+    /// the verdict rests on them and does not name them yet.
+    public ClaimStatus withAssumptionsOf(ClaimType claim) {
+        boolean restsOnThem = verdict.isSuccess() || verdict == ClaimVerdict.VACUOUS;
+        if (claim.assumptions().isEmpty() || !restsOnThem || hasAssumptions()) {
+            return this;
+        }
+        return new ClaimStatus(
+                verdict,
+                ASSUMING + AssumptionText.namesOf(claim) + (scope.isEmpty() ? "" : ", " + scope),
+                explanation + AssumptionText.sentencesFor(List.of(claim)),
+                contractCount);
+    }
+
+    /// Returns true if the scope names eventual assumptions.
+    public boolean hasAssumptions() {
+        return scope.startsWith(ASSUMING);
     }
 
     /// Returns the bounds and the network of an instance.

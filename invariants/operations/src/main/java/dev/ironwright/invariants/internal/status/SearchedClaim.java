@@ -69,7 +69,7 @@ public record SearchedClaim(String name, LivenessReport search) {
         var text =
                 verdict == ClaimVerdict.VACUOUS
                         ? name + " " + String.join("; ", result.warnings())
-                        : LivenessDetails.describeOutcome(result);
+                        : LivenessDetails.describeOutcome(search.report().instance(), result);
         return statusOf(
                 verdict,
                 text + "." + new SearchBounds(search.report().instance()).describeAssumptions());

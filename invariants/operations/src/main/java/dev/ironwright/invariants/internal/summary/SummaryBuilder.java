@@ -232,7 +232,7 @@ public final class SummaryBuilder {
     }
 
     private ModelSummary.ClaimLine toLine(ClaimType claim) {
-        var status = statusOf(claim.name());
+        var status = statusOf(claim.name()).withAssumptionsOf(claim);
         var verdict = status.verdict();
         var severity =
                 switch (verdict) {
