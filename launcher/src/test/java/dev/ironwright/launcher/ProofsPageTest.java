@@ -83,7 +83,7 @@ class ProofsPageTest {
 
     private Run runCommand(String command, String source, String expectedVerdict)
             throws IOException {
-        var modelFile = Files.writeString(folder.resolve("Ticket.java"), source);
+        var modelFile = Files.writeString(folder.resolve("TicketRing.java"), source);
         var run = Run.of(command, modelFile.toString());
         assertTrue(run.verdict().startsWith(expectedVerdict), run.out() + run.err());
         return run;

@@ -39,6 +39,7 @@ public final class HtmlManual {
                     "large-models",
                     "spark",
                     "proofs",
+                    "quorum-proofs",
                     "contracts",
                     "liveness-proofs",
                     "induction",
