@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--bugs …] [--seeded …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--bugs …] [--seeded …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
 # --write       puts the table into docs/benchmarks.md or launcher/benchmarks/README.md
+# --ports       instead, with --tlc: Java ports against their TLA+ originals, whose repositories are cloned in FOLDER; 5 minutes
+# --watch       instead: time to the first and the fourth verdict of "check --watch"
 # --large       instead: throughput and memory of the large IronRSL and IronKV models, SECONDS each
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
@@ -24,13 +26,17 @@ here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../.." && pwd)
 . "$root/.mvn/find-jdk.sh"
 
-only='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' idle='' start='' spark='' caches='' lock='' editor=''
+usage() { sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"; }
+
+only='' ports='' watch='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' idle='' start='' spark='' caches='' lock='' editor=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
   --repeat) repeat=$2 && shift ;;
   --peers) shift ;; # was needed for SPIN
   --tlc) tlc=$(cd "$(dirname "$2")" && pwd)/$(basename "$2") && shift ;;
+  --ports) ports=$2 && shift ;;
+  --watch) watch=yes ;;
   --growth) growth=$2 && shift ;;
   --write) write=yes ;;
   --allocation) allocation=yes ;;
@@ -50,8 +56,8 @@ while [ $# -gt 0 ]; do
       -cp "$root/launcher/target/ironwright/ironwright.jar" "$here/src/main/java/dev/ironwright/benchmarks/SeededBugs.java" "$@"
     ;;
   --large) large=$2 && shift ;;
-  -h | --help) sed -n '2,21s/^# \{0,1\}//p' "$0" && exit 0 ;;
-  *) sed -n '2,21s/^# \{0,1\}//p' "$0" >&2 && exit 151 ;;
+  -h | --help) usage && exit 0 ;;
+  *) usage >&2 && exit 151 ;;
   esac
   shift
 done
@@ -206,7 +212,7 @@ if [ -n "$lock" ]; then
       # shellcheck disable=SC2086 # the model has options
       "$JAVA_HOME/bin/java" "@$root/.mvn/java.options" "@$root/.mvn/collector.options" -Xms256m \
         -cp "$root/launcher/target/ironwright/ironwright.jar" "$here/src/main/java/dev/ironwright/benchmarks/LockShare.java" \
-        check $model --workers 1 --symmetry off --por off >"$work/out" 2>"$work/err" || [ $? = 78 ] || {
+        check $model --workers 1 --symmetry off --por off --random-search off >"$work/out" 2>"$work/err" || [ $? = 78 ] || {
         cat "$work/out" "$work/err" >&2
         exit 1
       }
@@ -270,7 +276,7 @@ ours() { # workers, file, distinct, generated, arguments
   workers=$1 into=$2 wanted=$3 generated=$4
   shift 4
   /usr/bin/time -o "$work/cost" -f '%e %U %S %M' \
-    "$root/ironwright" check "$@" --workers "$workers" --format json >"$work/out" 2>"$work/err" || {
+    "$root/ironwright" check "$@" --workers "$workers" --por off --random-search off --format json >"$work/out" 2>"$work/err" || {
     cat "$work/err" >&2
     exit 1
   }
@@ -302,12 +308,16 @@ spin_takes() { # file, distinct
 }
 
 tlc_takes() { # distinct, module, constants; prints the seconds
-  printf 'CONSTANTS %s\nINIT Init\nNEXT Next\nINVARIANT Safe\nCHECK_DEADLOCK FALSE\n' "${*:3}" >"$work/tlc.cfg"
+  printf 'CONSTANTS %s\nINIT Init\nNEXT Next\nINVARIANT Safe\n' "${*:3}" >"$work/$2.cfg"
   cp "$here/tlc/$2.tla" "$work"
+  run_tlc "$1" "$2"
+}
+
+run_tlc() { # distinct, a module in $work with its .cfg file; prints the seconds
   mkdir -p "$work/.tlaplus"
   echo NO_STATISTICS >"$work/.tlaplus/esc.txt"
   (cd "$work" && /usr/bin/time -o cost -f '%e %U %S %M' "$JAVA_HOME/bin/java" -XX:+UseParallelGC -Duser.home="$work" -cp "$tlc" \
-    tlc2.TLC -workers 2 -checkpoint 0 -metadir states -config tlc.cfg "$2.tla") >"$work/out" 2>&1 </dev/null || true
+    tlc2.TLC -workers 2 -deadlock -checkpoint 0 -metadir states "$2.tla") >"$work/out" 2>&1 </dev/null || true
   grep -q 'No error has been found' "$work/out" && grep -q "generated, $1 distinct states found, 0 states left" "$work/out" || {
     cat "$work/out" >&2
     say "TLC did not report $1 distinct states without an error."
@@ -325,6 +335,76 @@ ratio() { awk -v a="$1" -v b="$2" 'BEGIN {printf "%.2f ×", a / b}'; }
 
 "$root/ironwright" list >/dev/null # builds what is missing
 
+watched() { # model; prints the seconds to the first verdict, and from the third save to its verdict
+  cp "$1" "$work/original"
+  rm -f "$work/verdicts" && mkfifo "$work/verdicts"
+  begun=$(date +%s%3N)
+  "$root/ironwright" check "$1" --watch --format json >"$work/verdicts" 2>"$work/err" </dev/null &
+  for save in 0 1 2 3; do
+    if [ $save != 0 ]; then
+      sleep 1
+      begun=$(date +%s%3N)
+      sed "s/skip(\"/&$save/" "$work/original" >"$1"
+    fi
+    read -r -t 60 verdict && [[ $verdict == *'"distinctStates"'* ]] || { kill $! && cat "$work/err" >&2 && exit 1; }
+    took[save]=$(($(date +%s%3N) - begun))
+  done <"$work/verdicts"
+  kill $! && { wait $! || true; }
+  cp "$work/original" "$1"
+  awk -v a="${took[0]}" -v b="${took[3]}" 'BEGIN {printf "%.2f %.2f 0\n", a / 1000, b / 1000}'
+}
+
+if [ -n "$watch" ]; then
+  mkdir "$work/Ticket" "$work/Hermes"
+  awk '/^```java/ {inside = 1; next} inside && /^```/ {exit} inside' "$root/docs/getting-started.md" >"$work/Ticket/Ticket.java"
+  cp "$root/launcher/system-tests/src/test/resources/ports/Hermes.java" "$work/Hermes"
+  {
+    echo '| model | first check | fourth check |'
+    echo '|---|---:|---:|'
+    for name in Ticket Hermes; do
+      for _ in $(seq "$repeat"); do watched "$work/$name/$name.java"; done >"$work/1"
+      medians "$work/1" | awk -v name=$name '{print "| `" name ".java` | " $1 " s | " $2 " s |"}'
+    done
+    echo
+    echo "Medians of $repeat runs. Measured with \`./ironwright bench --watch\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put watch <"$work/report"
+  exit
+fi
+
+if [ -n "$ports" ]; then
+  [ -n "$tlc" ] || { say "--ports needs TLC. Add --tlc tla2tools.jar." && exit 151; }
+  {
+    echo '| port | original | distinct | Ironwright | TLC | TLC / Ironwright |'
+    echo '|---|---|---:|---:|---:|---:|'
+    while IFS='|' read -r model arguments distinct repository commit folder module; do
+      name=$(basename "$model" .java) original=$ports/${repository#*/}/$folder
+      case $name in *"$only"*) ;; *) continue ;; esac
+      [ -d "$original" ] || { say "Skipping $name. Clone github.com/$repository into $ports, and check out $commit." && continue; }
+      say "$name …"
+      rm -f "$work"/[12] "$work"/*.tla
+      cp "$original"/*.tla "$here/tlc/ports/$module".* "$work"
+      for _ in $(seq "$repeat"); do
+        # shellcheck disable=SC2086 # the arguments are words
+        ours 2 "$work/1" "$distinct" '' "$root/$model" $arguments --deadlock off
+        run_tlc "$distinct" "$module" >>"$work/2"
+      done
+      say "Ironwright: $(cut -d' ' -f1 "$work/1" | paste -sd ' '); TLC: $(paste -sd ' ' "$work/2")"
+      read -r two _ < <(medians "$work/1")
+      read -r seconds _ < <(medians "$work/2")
+      echo "| [$name](../$model) | $repository $commit | $distinct | $two s | $seconds s | $(ratio "$seconds" "$two") |"
+    done < <(grep -v '^#' "$here/ports.txt")
+    echo
+    echo "Medians of $repeat alternating runs. Measured with \`./ironwright bench --ports FOLDER --tlc tla2tools.jar\`"
+    machine
+  } >"$work/report"
+  cat "$work/report"
+  [ -z "$write" ] || put ports <"$work/report"
+  exit
+fi
+
 if [ -n "$large" ]; then
   searches=(iron-rsl:large iron-kv:large 'iron-kv:large --property RangeMovesTwice')
   for _ in $(seq "$repeat"); do
@@ -332,7 +412,7 @@ if [ -n "$large" ]; then
       # Exit code 78 means that the time limit stopped the search.
       # shellcheck disable=SC2086 # the arguments are words
       /usr/bin/time -o "$work/cost" -f '%e %U %S %M' "$root/ironwright" check ${searches[i]} --workers 2 \
-        --symmetry off --por off --max-time "${large}s" --format json >"$work/out" 2>"$work/err" || [ $? = 78 ]
+        --symmetry off --por off --random-search off --max-time "${large}s" --format json >"$work/out" 2>"$work/err" || [ $? = 78 ]
       echo "$(number distinctStates <"$work/out") $(number seconds <"$work/out") $(cost)" |
         awk '{printf "%d %d %d\n", $1 / $2, $1, $5}' >>"$work/large.$i"
     done
@@ -377,12 +457,12 @@ while IFS='|' read -r name arguments distinct generated model module; do
   [ -z "$model" ] || compiling=$(compile_spin $model)
   for _ in $(seq "$repeat"); do
     # shellcheck disable=SC2086
-    ours 1 "$work/1" "$distinct" "$generated" $arguments
+    ours 1 "$work/1" "$distinct" "$generated" $arguments --symmetry off
     made=$(number generatedStates <"$work/out")
     echo "$(number seconds <"$work/out") 0 0" >>"$work/4"
     [ -z "$model" ] || spin_takes "$work/3" "$distinct"
     # shellcheck disable=SC2086
-    ours 2 "$work/2" "$distinct" "$generated" $arguments
+    ours 2 "$work/2" "$distinct" "$generated" $arguments --symmetry off
   done
   [ -f "$work/reads.$words" ] || reads "$words" 1 >"$work/reads.$words"
   read -r one busy mib < <(medians "$work/1")

@@ -42,7 +42,7 @@ measure() { # the disabled cache or nothing, arguments
   # Exit code 78 means that a limit stopped the search.
   # shellcheck disable=SC2086 # the arguments are words
   JDK_JAVA_OPTIONS="-Dironwright.internal.disabledClaimCaches=$1" "${ironwright[@]}" check $2 --workers 1 \
-    --symmetry off --por off --format json >"$work/out" 2>"$work/err" </dev/null || [ $? = 78 ] || {
+    --symmetry off --por off --random-search off --format json >"$work/out" 2>"$work/err" </dev/null || [ $? = 78 ] || {
     cat "$work/out" "$work/err" >&2
     exit 1
   }

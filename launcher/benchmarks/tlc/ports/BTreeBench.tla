@@ -1,0 +1,3 @@
+---- MODULE BTreeBench ----
+EXTENDS btree
+====

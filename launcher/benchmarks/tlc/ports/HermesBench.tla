@@ -1,0 +1,3 @@
+---- MODULE HermesBench ----
+EXTENDS Hermes
+====

@@ -1,0 +1,3 @@
+---- MODULE MultiPaxosBench ----
+EXTENDS MultiPaxos_MC
+====

@@ -1,0 +1,4 @@
+---- MODULE PercolatorBench ----
+EXTENDS Percolator
+FirstKeyIsPrimary == [c \in CLIENT |-> 1]
+====
