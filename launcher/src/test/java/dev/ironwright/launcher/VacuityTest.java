@@ -1,6 +1,7 @@
 package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonElement;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,6 +163,75 @@ class VacuityTest {
         var run = check(line, replacement);
         assertEquals(exit, run.exit(), run.out() + run.err());
         assertEquals(List.of(warning), warnings(run));
+    }
+
+    private Run checkWithCondition(String condition, String extraRecord) throws IOException {
+        return check(
+                "record Bounds() {}",
+                """
+                record Bounds(
+                        @Default("true") boolean yes,
+                        @Default("false") boolean no,
+                        @Default("2") int size,
+                        @Default("0") int zero,
+                        @Default("") List<Integer> none) {}
+                """,
+                "@When(\"%s\") %s".formatted(condition, extraRecord));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "no, false",
+        "size=3, false",
+        "zero || none, false",
+        "yes, true",
+        "size=2, true",
+        "no || size, true"
+    })
+    void onlyAFalseConditionSilencesANeverEnabledAction(String condition, boolean warns)
+            throws IOException {
+        var run = checkWithCondition(condition, LISTEN);
+        assertEquals(0, run.exit(), run.out() + run.err());
+        assertEquals(warns ? List.of("never-enabled Listen") : List.of(), warnings(run));
+    }
+
+    @Test
+    void claimAboutPacketsForSwitchedOffActionsGetsNoWarning() throws IOException {
+        var claim =
+                """
+                public record LightIsSent(Packet<Light> light) implements Invariant {
+                    @Override
+                    public boolean holds() {
+                        return true;
+                    }
+                }
+                """;
+        assertEquals(List.of(), warnings(checkWithCondition("no", LISTEN + claim)));
+        assertEquals(
+                List.of("never-enabled Listen", "never-asked LightIsSent"),
+                warnings(checkWithCondition("yes", LISTEN + claim)));
+    }
+
+    @Test
+    void actionWithAFalseConditionIsStillTakenAndReported() throws IOException {
+        var enabledAction = LISTEN.replace("Light", "Dark");
+        var expected = checkWithCondition("yes", enabledAction);
+        var unexpected = checkWithCondition("no", enabledAction);
+        assertEquals(List.of(), warnings(expected));
+        assertEquals(List.of("unexpectedly-enabled Listen"), warnings(unexpected));
+        for (var key : List.of("verdict", "distinctStates", "generatedStates")) {
+            assertEquals(
+                    expected.json().get(key).getAsString(),
+                    unexpected.json().get(key).getAsString());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"maybe", "yes || maybe", "", "count=2", "size=large"})
+    void malformedConditionOfAnActionIsRejected(String condition) throws IOException {
+        var run = checkWithCondition(condition, LISTEN);
+        assertNotEquals(0, run.exit());
+        assertTrue(run.out().contains("@When on the action Listen"), run.out() + run.err());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.model;
 
+import com.google.common.base.Splitter;
+
 import dev.ironwright.protocols.Default;
 import dev.ironwright.protocols.Range;
 import dev.ironwright.protocols.Running;
@@ -210,15 +212,51 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
 
     /// Returns true if the bounds enable the claim; see [When].
     boolean isClaimEnabled(Record boundsValue, Class<?> claimClass) {
-        var whenAnnotation = claimClass.getAnnotation(When.class);
-        if (whenAnnotation == null) {
-            return true;
+        var when = claimClass.getAnnotation(When.class);
+        return when == null || isMemberTrue(boundsValue, when.value(), "claim", claimClass);
+    }
+
+    /// Returns true if the [When] condition of an action holds. Validates every alternative.
+    boolean isActionExpected(Record boundsValue, String condition, Class<?> actionClass) {
+        boolean isExpected = false;
+        for (var alternative : Splitter.on("||").trimResults().split(condition)) {
+            isExpected |= isAlternativeTrue(boundsValue, alternative, actionClass);
         }
+        return isExpected;
+    }
+
+    private boolean isAlternativeTrue(Record boundsValue, String condition, Class<?> actionClass) {
+        int separator = condition.indexOf('=');
+        if (separator < 0) {
+            return switch (valuesOf(boundsValue).get(condition)) {
+                case Number number -> number.longValue() != 0;
+                case List<?> list -> !list.isEmpty();
+                case null, default -> isMemberTrue(boundsValue, condition, "action", actionClass);
+            };
+        }
+        var name = condition.substring(0, separator);
+        try {
+            return bounds.stream()
+                    .filter(bound -> bound.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("no such bound: " + name))
+                    .parse(condition.substring(separator + 1))
+                    .equals(valuesOf(boundsValue).get(name));
+        } catch (IllegalArgumentException e) {
+            throw Mistake.malformed(
+                    actionClass,
+                    "@When on the action %s has an invalid setting: %s"
+                            .formatted(actionClass.getSimpleName(), e.getMessage()),
+                    "Write NAME=VALUE, as for --set.");
+        }
+    }
+
+    private boolean isMemberTrue(Record boundsValue, String name, String kind, Class<?> annotated) {
         for (var settingsRecord :
                 Stream.concat(Stream.of(boundsValue), parametersOf(boundsValue).stream())
                         .toList()) {
             try {
-                var method = settingsRecord.getClass().getDeclaredMethod(whenAnnotation.value());
+                var method = settingsRecord.getClass().getDeclaredMethod(name);
                 method.setAccessible(true);
                 if (method.getReturnType() == boolean.class) {
                     return (boolean) method.invoke(settingsRecord);
@@ -231,10 +269,9 @@ public record BoundsType(Class<? extends Record> record, List<Bound> bounds) {
             }
         }
         throw Mistake.malformed(
-                claimClass,
-                ("@When on the claim %s refers to %s, which is not a boolean member of"
-                                + " the bounds")
-                        .formatted(claimClass.getSimpleName(), whenAnnotation.value()),
+                annotated,
+                "@When on the %s %s refers to %s, which is not a boolean member of the bounds"
+                        .formatted(kind, annotated.getSimpleName(), name),
                 "Add a boolean component or method with that name to the bounds record.");
     }
 

@@ -19,6 +19,7 @@ import dev.ironwright.protocols.Settles;
 import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.When;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.internal.ModelAssertions;
 
@@ -369,6 +370,19 @@ public record Model(
                         .filter(stepConstraint ->
                                 bounds.isClaimEnabled(boundsValue, stepConstraint.record()))
                         .toList());
+    }
+
+    /// Returns the [When] conditions that these bounds make false, by the name of their action.
+    public Map<String, String> falseActionConditions(Record boundsValue) {
+        var conditions = new LinkedHashMap<String, String>();
+        for (var action : actions) {
+            var when = action.record().getAnnotation(When.class);
+            if (when != null
+                    && !bounds.isActionExpected(boundsValue, when.value(), action.record())) {
+                conditions.put(action.name(), when.value());
+            }
+        }
+        return conditions;
     }
 
     private Model filterClaims(Predicate<ClaimType> filter) {

@@ -3,6 +3,7 @@ package dev.ironwright.samples.chainreplication;
 import static dev.ironwright.protocols.Values.*;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.When;
 
 import java.util.Collections;
 import java.util.List;
@@ -147,6 +148,7 @@ public final class ChainReplication implements Protocol<ChainReplication.Bounds>
 
     /// A server crashes, and its neighbours are joined.
     @Fault
+    @When("crashes")
     public record Crash(@In("serverIndexes") int place, Bounds bounds)
             implements SharedAction<Chain> {
         @Override

@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Receive;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.ironkv.KvMessage.Delegate;
 import dev.ironwright.samples.ironkv.KvMessage.GetRequest;
 import dev.ironwright.samples.ironkv.KvMessage.Redirect;
@@ -87,6 +88,7 @@ interface ClientActions {
     }
 
     /// The administrator forges a `Delegate` message, which only hosts may send.
+    @When("forgeries")
     record Forge(KeyRange range, HostId host, Bounds bounds) implements HostAction<Administrator> {
         @Override
         public Outcome<Administrator> step(Administrator self, Local at) {

@@ -8,6 +8,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.Trigger;
 import dev.ironwright.protocols.Triggered;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.ironkv.Scheduler.Turn;
 
 import java.util.Optional;
@@ -65,6 +66,7 @@ interface HostActions {
 
     /// The round-robin scheduler's receive step finds no packet.
     @Triggered(Trigger.AUTOMATIC)
+    @When("scheduler=round_robin")
     record TimeoutReceive(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {

@@ -3,6 +3,7 @@ package dev.ironwright.samples.ironrsl;
 import static dev.ironwright.protocols.Values.filter;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 
@@ -24,6 +25,7 @@ public interface ClientActions {
     }
 
     /// A client receives a reply.
+    @When("clientsListen")
     record ReceiveReply() implements Receive<Client, MessageReply> {
         @Override
         public Outcome<Client> step(Client self, Packet<MessageReply> in, Local at) {

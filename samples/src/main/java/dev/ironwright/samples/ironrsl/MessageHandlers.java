@@ -1,6 +1,7 @@
 package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 
@@ -125,6 +126,7 @@ public interface MessageHandlers {
     }
 
     /// A replica requests a state transfer if it is behind the new leader's truncation point.
+    @When("heartbeats || scheduler=round_robin")
     record ProcessStartingPhase2(Parameters parameters)
             implements Receive<Replica, StartingPhase2> {
         @Override
@@ -204,6 +206,7 @@ public interface MessageHandlers {
     }
 
     /// A replica sends its application state if it has reached the requested slot.
+    @When("heartbeats")
     record ProcessAppStateRequest(Parameters parameters)
             implements Receive<Replica, AppStateRequest> {
         @Override
@@ -236,6 +239,7 @@ public interface MessageHandlers {
     }
 
     /// A lagging replica installs a transferred application state.
+    @When("heartbeats")
     record ProcessAppStateSupply(Parameters parameters)
             implements Receive<Replica, AppStateSupply> {
         @Override
@@ -261,6 +265,7 @@ public interface MessageHandlers {
 
     /// A replica records a heartbeat's view, suspicion and execution progress. If it has fallen
     /// behind, it may request the sender's state.
+    @When("heartbeats")
     record ProcessHeartbeat(@Now long clock, Parameters parameters)
             implements Receive<Replica, Heartbeat> {
         @Override
@@ -306,6 +311,7 @@ public interface MessageHandlers {
 
     /// The scheduler's receive step finds no packet.
     @Triggered(Trigger.AUTOMATIC)
+    @When("scheduler=round_robin")
     record ProcessNoPacket(@In("emptyReceives") int packets, Parameters parameters)
             implements HostAction<Replica> {
         @Override

@@ -3,6 +3,7 @@ package dev.ironwright.samples.ironrsl;
 import static dev.ironwright.protocols.Values.map;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
 
@@ -135,6 +136,7 @@ public interface SchedulerActions {
     /// Action 4: a replica truncates its log to the slot that a quorum is known to have
     /// reached.
     @Triggered(Trigger.AUTOMATIC)
+    @When("heartbeats || scheduler=round_robin")
     record TruncateLogBasedOnCheckpoints(Parameters parameters) implements HostAction<Replica> {
         @Override
         public Outcome<Replica> step(Replica self, Local at) {
@@ -233,6 +235,7 @@ public interface SchedulerActions {
     /// Action 7: on a view timeout, a replica suspects the leader if a request is overdue, and
     /// restarts the timer.
     @Triggered(Trigger.TIMEOUT)
+    @When("timeouts")
     record CheckForViewTimeout(@Now long clock, Parameters parameters)
             implements HostAction<Replica> {
         @Override
@@ -268,6 +271,7 @@ public interface SchedulerActions {
 
     /// Action 8: a quorum suspects the view, and the replica enters the next one.
     @Triggered(Trigger.AUTOMATIC)
+    @When("viewChanges")
     record CheckForQuorumOfViewSuspicions(@Now long clock, Parameters parameters)
             implements HostAction<Replica> {
         @Override
@@ -297,6 +301,7 @@ public interface SchedulerActions {
 
     /// Action 9: a replica broadcasts a heartbeat.
     @Triggered(Trigger.AUTOMATIC)
+    @When("heartbeats")
     record MaybeSendHeartbeat(@Now @In("heartbeatTimes") long clock, Parameters parameters)
             implements HostAction<Replica> {
         @Override

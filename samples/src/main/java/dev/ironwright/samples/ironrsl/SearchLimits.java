@@ -1,6 +1,7 @@
 package dev.ironwright.samples.ironrsl;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.ironrsl.ClientActions.*;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.RslMessage.*;
@@ -163,6 +164,7 @@ public interface SearchLimits {
 
     /// Advances the round-robin scheduler past an action that the bounds exclude.
     @Triggered(Trigger.AUTOMATIC)
+    @When("scheduler=round_robin")
     record PassTurn(@In("skippableActions") int action, Bounds bounds)
             implements HostAction<Replica> {
         @Override

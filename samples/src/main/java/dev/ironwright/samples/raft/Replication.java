@@ -1,6 +1,7 @@
 package dev.ironwright.samples.raft;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.raft.Log.Command;
 import dev.ironwright.samples.raft.Log.Entry;
 import dev.ironwright.samples.raft.RaftMessage.AppendEntries;
@@ -40,6 +41,7 @@ interface Replication {
 
     /// The leader repeats its AppendEntries. The network retains them, so this changes no state,
     /// but it replaces packets that were dropped by hand.
+    @When("heartbeats")
     record SendHeartbeat(Raft.Bounds bounds) implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {

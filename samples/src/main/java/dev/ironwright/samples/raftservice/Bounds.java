@@ -82,6 +82,11 @@ public record Bounds(
         return parameters.logLength() == 0;
     }
 
+    /// No search reaches the default length of the log.
+    boolean mayCompactLog() {
+        return parameters.logLength() < 1000;
+    }
+
     /// Returns whether the server may be a candidate in the term.
     boolean mayCampaign(HostId server, long term) {
         return term <= terms

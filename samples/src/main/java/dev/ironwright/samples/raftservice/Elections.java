@@ -3,6 +3,7 @@ package dev.ironwright.samples.raftservice;
 import static dev.ironwright.protocols.Values.plus;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.raftservice.Part.Candidate;
 import dev.ironwright.samples.raftservice.Part.PreCandidate;
 import dev.ironwright.samples.raftservice.RaftMessage.PreVoteGranted;
@@ -52,6 +53,7 @@ public interface Elections {
 
     /// A server grants a pre-vote if it has no active leader and the requester's log is up to
     /// date.
+    @When("preVote")
     record GrantPreVote(@Now @In("clocks") long now) implements Receive<Server, RequestPreVote> {
         @Override
         public Outcome<Server> step(Server self, Packet<RequestPreVote> in, Local at) {
@@ -69,6 +71,7 @@ public interface Elections {
     }
 
     /// A server counts a pre-vote, and starts an election once it has a majority.
+    @When("preVote")
     record CountPreVote(Parameters parameters) implements Receive<Server, PreVoteGranted> {
         @Override
         public Outcome<Server> step(Server self, Packet<PreVoteGranted> in, Local at) {

@@ -1,6 +1,7 @@
 package dev.ironwright.samples.raftservice;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.raftservice.Part.Leader;
 import dev.ironwright.samples.raftservice.RaftMessage.AppendEntries;
 import dev.ironwright.samples.raftservice.RaftMessage.Appended;
@@ -80,6 +81,7 @@ public interface Replication {
     }
 
     /// A lagging follower installs the leader's snapshot.
+    @When("mayCompactLog")
     record InstallState(@Now @In("clocks") long now, Parameters parameters)
             implements Receive<Server, InstallSnapshot> {
         @Override
@@ -130,6 +132,7 @@ public interface Replication {
     }
 
     /// A server compacts its log by discarding old applied entries.
+    @When("mayCompactLog")
     record ForgetEntries(Parameters parameters) implements HostAction<Server> {
         @Override
         public Outcome<Server> step(Server self, Local at) {

@@ -3,6 +3,7 @@ package dev.ironwright.samples.viewstampedreplication;
 import static dev.ironwright.protocols.Values.*;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.When;
 import dev.ironwright.samples.viewstampedreplication.ReplicationMessage.*;
 
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.List;
 interface StateTransfer {
 
     /// A replica requests state when a message shows that its log or view is behind.
+    @When("stateTransfer")
     record AskForState(Bounds bounds) implements Receive<Replica, FromPrimary> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<FromPrimary> in, Local at) {
@@ -30,6 +32,7 @@ interface StateTransfer {
     }
 
     /// A replica sends the requested suffix of its log.
+    @When("stateTransfer")
     record ReceiveGetState() implements Receive<Replica, GetState> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<GetState> in, Local at) {
@@ -48,6 +51,7 @@ interface StateTransfer {
 
     /// A replica installs the transferred entries. If it was in an earlier view, it discards
     /// its uncommitted entries only now, because a view change might have needed them.
+    @When("stateTransfer")
     record ReceiveNewState() implements Receive<Replica, NewState> {
         @Override
         public Outcome<Replica> step(Replica self, Packet<NewState> in, Local at) {

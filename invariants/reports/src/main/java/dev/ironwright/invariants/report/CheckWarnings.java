@@ -7,14 +7,17 @@ import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.LeadsTo;
 import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Ambiguities;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Component;
+import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Warnings about a check: vacuous actions and claims, repeated settings and hidden packets.
@@ -40,13 +43,51 @@ public final class CheckWarnings {
         REPEATED_SETTING,
         UNKNOWN_HOST,
         ABSENT_PACKET,
-        AMBIGUOUS_COMPONENT
+        AMBIGUOUS_COMPONENT,
+        UNEXPECTEDLY_ENABLED
+    }
+
+    /// Returns the warnings about a check, except for those that `@When` conditions of actions
+    /// anticipate.
+    public static List<Warning> of(Report report) {
+        var warnings = includingExpected(report);
+        var model = report.instance().model();
+        var actionsOff = falseActionConditions(report).keySet();
+        warnings.removeIf(warning -> isExpected(warning, model, actionsOff));
+        return warnings;
+    }
+
+    private static boolean isExpected(Warning warning, Model model, Set<String> actionsOff) {
+        if (warning.kind() == Kind.NEVER_ENABLED) {
+            return actionsOff.contains(warning.subjectName());
+        }
+        return warning.kind() == Kind.NEVER_ASKED
+                && model.claim(warning.subjectName()).stream()
+                        .flatMap(claim -> claim.components().stream())
+                        .anyMatch(it ->
+                                it instanceof Component.Packets(var message)
+                                        && isReceivedOnlyBy(actionsOff, message, model));
+    }
+
+    private static boolean isReceivedOnlyBy(Set<String> actions, Class<?> message, Model model) {
+        var receivers =
+                model.actions().stream()
+                        .filter(action ->
+                                action.message()
+                                        .filter(it ->
+                                                it.isAssignableFrom(message)
+                                                        || message.isAssignableFrom(it))
+                                        .isPresent())
+                        .map(ActionType::name)
+                        .toList();
+        return !receivers.isEmpty() && actions.containsAll(receivers);
     }
 
     /// Returns all warnings about a check.
-    public static List<Warning> of(Report report) {
+    public static List<Warning> includingExpected(Report report) {
         var warnings = new ArrayList<>(vacuityWarnings(report));
         warnings.addAll(setupAndPacketWarnings(report));
+        addUnexpectedActionWarnings(report, warnings);
         Ambiguities.in(report.instance())
                 .forEach((name, text) ->
                         warnings.add(new Warning(Kind.AMBIGUOUS_COMPONENT, name, text)));
@@ -138,6 +179,26 @@ public final class CheckWarnings {
             warnings.add(new Warning(Kind.NOT_REACHED, goalName, text));
         }
         return warnings;
+    }
+
+    private static Map<String, String> falseActionConditions(Report report) {
+        return report.instance().model().falseActionConditions(report.instance().bounds());
+    }
+
+    /// Warns of each action that was enabled although its `@When` condition is false.
+    private static void addUnexpectedActionWarnings(Report report, List<Warning> warnings) {
+        var falseConditions = falseActionConditions(report);
+        for (var actionCoverage : report.coverage().actions()) {
+            var name = actionCoverage.action();
+            if (actionCoverage.enabled() > 0 && falseConditions.containsKey(name)) {
+                var text =
+                        ("%s was enabled although its @When condition %s is false. @When does not"
+                                        + " disable an action: test the bounds in its step, or"
+                                        + " correct the condition")
+                                .formatted(name, falseConditions.get(name));
+                warnings.add(new Warning(Kind.UNEXPECTEDLY_ENABLED, name, text));
+            }
+        }
     }
 
     private static void addActionWarnings(Report report, List<Warning> warnings) {

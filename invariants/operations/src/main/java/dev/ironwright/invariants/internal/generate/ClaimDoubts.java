@@ -112,7 +112,7 @@ record ClaimDoubts(
                 .sorted()
                 .forEach(sentences::add);
         if (search.report().exploredAll()) {
-            CheckWarnings.of(search.report()).stream()
+            CheckWarnings.includingExpected(search.report()).stream()
                     .filter(it ->
                             it.kind() != CheckWarnings.Kind.NOT_REACHED
                                     && loaded.model().claim(it.subjectName()).isPresent())

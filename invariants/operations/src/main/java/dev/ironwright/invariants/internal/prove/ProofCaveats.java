@@ -48,7 +48,7 @@ public record ProofCaveats(
                 check.verdict() instanceof Verdict.Holds
                         ? List.<String>of()
                         : report.findings().sampledClaims();
-        return CheckWarnings.of(check).stream()
+        return CheckWarnings.includingExpected(check).stream()
                 .filter(it ->
                         it.kind() != CheckWarnings.Kind.NEVER_ASKED
                                 || !sampled.contains(it.subjectName()))

@@ -172,7 +172,7 @@ public record ProofDocument(
                 .findings()
                 .shortCheck()
                 .ifPresent(check -> {
-                    warnings.addAll(CheckWarnings.of(check));
+                    warnings.addAll(CheckWarnings.includingExpected(check));
                     for (var name : proofReport.provedClaims()) {
                         if (check.instance().model().claim(name).isEmpty()
                                 && !ProofAttempt.livenessClaimNames(loadedModel.model())

@@ -54,9 +54,11 @@ public record SimulationDocument(Instance instance, Sources sources, WalkReport 
                         + " of "
                         + formatCount(actionCount, "action"));
         out.addItems("Covered", covered);
-        if (!neverTakenActions.isEmpty()) {
+        var missedActions = new ArrayList<>(neverTakenActions);
+        missedActions.removeAll(instance.model().falseActionConditions(instance.bounds()).keySet());
+        if (!missedActions.isEmpty()) {
             out.addWarning(
-                    "these actions were never taken: " + TextFormat.joinWithAnd(neverTakenActions));
+                    "these actions were never taken: " + TextFormat.joinWithAnd(missedActions));
         }
         var undecidedClaims = new ArrayList<>(Undecided.of(instance.model(), coverage.goals()));
         var unreachedGoals = new ArrayList<>(undecidedClaims);

@@ -1,0 +1,51 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.ironwright.invariants.report.ModelDescriptions;
+import dev.ironwright.protocols.loader.Library;
+import dev.ironwright.protocols.loader.Loader;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// A warning about a correct sample would teach users to ignore warnings.
+@Tag("integration")
+class SampleWarningsTest {
+
+    /// The solution of a puzzle is a counterexample, and the philosophers deadlock.
+    private static final Set<String> FAILING_BY_DESIGN =
+            Set.of("die-hard", "missionaries", "philosophers");
+
+    static Stream<String> correctSamples() {
+        return Library.builtIn().entries().stream()
+                .map(Library.Entry::name)
+                .filter(name -> !FAILING_BY_DESIGN.contains(name));
+    }
+
+    @ParameterizedTest
+    @MethodSource("correctSamples")
+    void defaultBoundsCauseNoWarning(String sample) throws Exception {
+        assertHoldsWithoutWarning("check", sample);
+        var instance = Loader.load(sample).model().within(Map.of(), Optional.empty());
+        if (!ModelDescriptions.livenessNames(instance.model()).isEmpty()) {
+            assertHoldsWithoutWarning("liveness", sample);
+        }
+    }
+
+    /// Uses a JVM without assertions, because auditing the caches of these searches takes minutes.
+    private static void assertHoldsWithoutWarning(String... arguments) throws Exception {
+        var options = List.of("-XX:TieredStopAtLevel=4");
+        var run = CommandProcess.of(List.of(), options, Main.class, List.of(arguments)).run();
+        assertEquals(0, run.exit(), run.out());
+        assertFalse(run.out().contains("Warning"), run.out());
+    }
+}
