@@ -109,7 +109,8 @@ public final class TraceFiles {
                 lastNode.traceFromRoot(),
                 firstViolation.isPresent() ? TraceOutcome.VIOLATED : TraceOutcome.REACHED,
                 title,
-                "");
+                "",
+                firstViolation.map(it -> it.property()));
     }
 
     /// Prompts for a file, and exports the current trace and results in its format.

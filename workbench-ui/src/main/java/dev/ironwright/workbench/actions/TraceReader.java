@@ -62,6 +62,7 @@ record TraceReader(BackendServices.ModelLoader modelOpener) {
                 TraceOutcome.of(verdictText.split(" ", 2)[0]),
                 verdictText.isEmpty() ? String.valueOf(file.getFileName()) : verdictText,
                 "",
+                storedTrace.claimName(),
                 Optional.empty(),
                 storedTrace.loopStartIndex().map(OptionalInt::of).orElseGet(OptionalInt::empty),
                 storedTrace.manualExecution(instance, trace).map(InjectedFaults::of));
@@ -89,6 +90,7 @@ record TraceReader(BackendServices.ModelLoader modelOpener) {
                 prefix,
                 TraceOutcome.INCONCLUSIVE,
                 "replay stopped at step " + TraceTree.displayNumber(prefix.length()),
-                reason);
+                reason,
+                Optional.empty());
     }
 }

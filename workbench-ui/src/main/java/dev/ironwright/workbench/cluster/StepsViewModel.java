@@ -356,7 +356,8 @@ public final class StepsViewModel {
                                     DisplayedTrace.TraceOutcome.INCONCLUSIVE,
                                     "has inconclusive logs",
                                     it.explanation(),
-                                    ""));
+                                    "",
+                                    Optional.empty()));
             case ConformanceResult.StepMismatch(
                             var _,
                             var logLocation,
@@ -371,7 +372,8 @@ public final class StepsViewModel {
                                             : DisplayedTrace.TraceOutcome.FITTING_PREFIX,
                                     "differs from its servers",
                                     detail,
-                                    logLocation));
+                                    logLocation,
+                                    Optional.empty()));
             case ConformanceResult.ClaimViolated(
                             var _,
                             var logLocation,
@@ -384,7 +386,8 @@ public final class StepsViewModel {
                                     "violates " + violation.property(),
                                     CallFormatter.of(steps.instanceWithClients())
                                             .formatCall(violation.tuple()),
-                                    logLocation));
+                                    logLocation,
+                                    Optional.of(violation.property())));
         };
     }
 
@@ -393,13 +396,15 @@ public final class StepsViewModel {
             DisplayedTrace.TraceOutcome ending,
             String initialStateTitle,
             String detail,
-            String logLocation) {
+            String logLocation,
+            Optional<String> claimName) {
         var trace = steps.traceEndingAt(steps.size(), MAX_TRACE_LENGTH);
         return new DisplayedTrace(
                 configuredModelFor(steps.instanceWithClients()),
                 trace,
                 ending,
                 initialStateTitle,
-                (detail + "\n" + logLocation).strip());
+                (detail + "\n" + logLocation).strip(),
+                claimName);
     }
 }

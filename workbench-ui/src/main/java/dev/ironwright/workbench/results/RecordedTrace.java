@@ -28,7 +28,7 @@ record RecordedTrace(
         TraceTree tree, OptionalInt loopStart, Caption caption, String claimName, Origin origin) {
     private static final int MAX_STORED_STEPS = 2_000;
 
-    record Caption(TraceOutcome outcome, String title, String detail) {}
+    record Caption(TraceOutcome outcome, String title, String detail, Optional<String> claimName) {}
 
     /// The configuration that produced a trace, and the names that the model declared.
     ///
@@ -51,7 +51,8 @@ record RecordedTrace(
         return new RecordedTrace(
                 TraceTree.of(trace.trace(), instance),
                 trace.loopStartIndex(),
-                new Caption(trace.outcome(), trace.title(), trace.violationDetail()),
+                new Caption(
+                        trace.outcome(), trace.title(), trace.violationDetail(), trace.claimName()),
                 trace.violatedClaim().map(ViolatedClaim::claimName).orElse(""),
                 new Origin(
                         bounds,

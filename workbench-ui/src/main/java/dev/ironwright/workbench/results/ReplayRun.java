@@ -72,7 +72,8 @@ final class ReplayRun {
                         caption.title(),
                         caption.detail(),
                         specificationRun,
-                        recorded.loopStart()));
+                        recorded.loopStart(),
+                        caption.claimName()));
     }
 
     Replay replay() {

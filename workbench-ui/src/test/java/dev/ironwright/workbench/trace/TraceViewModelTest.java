@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Disabled;
+import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
@@ -200,6 +201,17 @@ class TraceViewModelTest {
 
     private void showTraces() {
         trace.showTraces(traces());
+    }
+
+    @Test
+    void claimOfATraceDoesNotDependOnItsTitle() {
+        var violation = traces().getFirst();
+        var name = violation.violatedClaim().orElseThrow().claimName();
+        var titledOnly = new TitledTrace(violation.trace(), "violated", "violates " + name, "");
+        assertEquals(Optional.empty(), DisplayedTrace.of(SUBJECT, titledOnly).claim());
+        var reworded = new TitledTrace(violation.trace(), "violated", "is wrong", "").about(name);
+        assertEquals(
+                violation.violatedClaim(), DisplayedTrace.of(SUBJECT, reworded).violatedClaim());
     }
 
     private static List<DisplayedTrace> traces() {

@@ -42,6 +42,7 @@ import java.util.stream.Collectors;
 /// @param boundSettings the model's bounds, in command-line syntax
 /// @param networkName the name of the network, if recorded
 /// @param recordedVerdict the recorded verdict, such as `violated MutualExclusion`
+/// @param claimName the claim or goal of that verdict, if recorded
 /// @param classPath the model's libraries that exist on this machine
 public record ItfFile(
         TraceTree trace,
@@ -50,6 +51,7 @@ public record ItfFile(
         Map<String, String> boundSettings,
         Optional<String> networkName,
         Optional<String> recordedVerdict,
+        Optional<String> claimName,
         List<Path> classPath,
         List<TraceNote> notes,
         ListMultimap<Integer, String> interventionDirectives) {
@@ -76,8 +78,8 @@ public record ItfFile(
     private static ItfFile read(String text, Optional<StoredPaths> paths) {
         var json = parseJsonObject(text);
         var metadata = json.get("#meta") instanceof JsonObject object ? object : new JsonObject();
-        var propertySuffix =
-                optionalString(metadata, "property").map(name -> " " + name).orElse("");
+        var claimName = optionalString(metadata, "property");
+        var propertySuffix = claimName.map(name -> " " + name).orElse("");
         var trace = parseTrace(ItfValues.requireArray(requiredMember(json, "states")));
         return new ItfFile(
                 trace,
@@ -88,6 +90,7 @@ public record ItfFile(
                 optionalString(metadata, "network"),
                 optionalString(metadata, "verdict")
                         .map(recordedVerdict -> recordedVerdict + propertySuffix),
+                claimName,
                 existingClassPath(metadata, paths),
                 TraceNote.readNotes(metadata),
                 TraceInterventions.readDirectives(metadata));

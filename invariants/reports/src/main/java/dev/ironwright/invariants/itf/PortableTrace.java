@@ -22,7 +22,7 @@ public record PortableTrace(String verdictLabel, String title, String detail, St
                         ModelDescriptions.boundValues(instance),
                         instance.setup().network(),
                         titledTrace.verdictLabel(),
-                        Optional.empty());
+                        titledTrace.claimName());
         var json = ItfWriter.traceJson(origin, TraceTree.of(titledTrace.trace(), instance));
         titledTrace.loopStartIndex().ifPresent(loopStart -> json.addProperty("loop", loopStart));
         return new PortableTrace(
@@ -48,6 +48,12 @@ public record PortableTrace(String verdictLabel, String title, String detail, St
                 storedTrace.loopStartIndex().map(OptionalInt::of).orElseGet(OptionalInt::empty);
         return Optional.of(
                 new TitledTrace(
-                        trace, verdictLabel, title, detail, Optional.empty(), loopStartIndex));
+                        trace,
+                        verdictLabel,
+                        title,
+                        detail,
+                        Optional.empty(),
+                        loopStartIndex,
+                        storedTrace.claimName()));
     }
 }

@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.trace.model;
 
-import com.google.common.base.Splitter;
-
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
@@ -31,6 +29,7 @@ import java.util.function.BiFunction;
 ///
 /// @param title a short description, such as `violates Agreement`
 /// @param violationDetail the violated claim and its arguments, or empty
+/// @param claimName the claim or goal that the trace is about, if any
 /// @param specificationRun the specification's corresponding execution, for a refinement violation
 /// @param loopStartIndex the 0-based index of the state where the cycle starts, for an infinite
 ///     trace
@@ -41,6 +40,7 @@ public record DisplayedTrace(
         TraceOutcome outcome,
         String title,
         String violationDetail,
+        Optional<String> claimName,
         Optional<AbstractRun> specificationRun,
         OptionalInt loopStartIndex,
         Optional<InjectedFaults> injectedFaults) {
@@ -59,13 +59,15 @@ public record DisplayedTrace(
             Trace trace,
             TraceOutcome outcome,
             String title,
-            String violationDetail) {
+            String violationDetail,
+            Optional<String> claimName) {
         this(
                 configuredModel,
                 trace,
                 outcome,
                 title,
                 violationDetail,
+                claimName,
                 Optional.empty(),
                 OptionalInt.empty(),
                 Optional.empty());
@@ -138,25 +140,19 @@ public record DisplayedTrace(
         };
     }
 
-    /// Returns the claim or goal that the title names, if any.
+    /// Returns the claim or goal that this trace is about, if the model has it.
     public Optional<ClaimType> claim() {
-        var model = configuredModel.instance().model();
-        return Splitter.on(' ').splitToList(title).reversed().stream()
-                .flatMap(word -> model.claim(word).stream())
-                .findFirst();
+        return claimName.flatMap(configuredModel.instance().model()::claim);
     }
 
-    /// Returns the claim that this trace violates, which is the last word of its title.
+    /// Returns the claim that this trace violates, if the model has it.
     public Optional<ViolatedClaim> violatedClaim() {
-        var claimName = title.substring(title.lastIndexOf(' ') + 1);
         var isViolation =
                 outcome == TraceOutcome.VIOLATED || outcome == TraceOutcome.LIVENESS_VIOLATED;
-        return configuredModel
-                .loadedModel()
-                .model()
-                .claim(claimName)
+        return claimName
                 .filter(_ -> isViolation)
-                .map(_ -> new ViolatedClaim(configuredModel, claimName));
+                .flatMap(configuredModel.loadedModel().model()::claim)
+                .map(claim -> new ViolatedClaim(configuredModel, claim.name()));
     }
 
     /// Returns all traces of a check: the closest approaches to unreached goals, then the
@@ -205,6 +201,7 @@ public record DisplayedTrace(
                 TraceOutcome.of(titledTrace.verdictLabel()),
                 titledTrace.title(),
                 titledTrace.detail(),
+                titledTrace.claimName(),
                 titledTrace.specificationRun(),
                 titledTrace.loopStartIndex(),
                 Optional.empty());

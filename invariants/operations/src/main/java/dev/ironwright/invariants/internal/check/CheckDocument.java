@@ -188,7 +188,8 @@ public record CheckDocument(LivenessReport checkResult, Sources sources, boolean
                 violation.property().equals(claimName)
                         ? TitledTrace.of(instance, violation).orElseThrow()
                         : new TitledTrace(
-                                violation.trace(), "violated", "violates " + claimName, "");
+                                        violation.trace(), "violated", "violates " + claimName, "")
+                                .about(claimName);
         out.add(
                 new DocumentBlock.FullTrace(
                         "Counterexample of " + TextFormat.formatStepCount(violation.trace()),

@@ -71,6 +71,7 @@ public record InductionDocument(InductionReport inductionReport) {
                 addCounterexample(
                         "The invariants do not imply " + implication.propertyName(),
                         "violates " + implication.propertyName(),
+                        implication.propertyName(),
                         counterexample,
                         out);
             }
@@ -221,13 +222,18 @@ public record InductionDocument(InductionReport inductionReport) {
                     consecution.actionName() + " breaks " + consecution.invariantName(),
                     "breaks %s by %s"
                             .formatted(consecution.invariantName(), consecution.actionName()),
+                    consecution.invariantName(),
                     counterexample,
                     out);
         }
     }
 
     private void addCounterexample(
-            String caption, String title, Counterexample counterexample, DocumentBuilder out) {
+            String caption,
+            String title,
+            String claimName,
+            Counterexample counterexample,
+            DocumentBuilder out) {
         var instance = inductionReport.instance();
         var reachabilityText =
                 switch (counterexample.reachability()) {
@@ -246,10 +252,11 @@ public record InductionDocument(InductionReport inductionReport) {
                         caption + "," + reachabilityText,
                         instance,
                         new TitledTrace(
-                                counterexample.trace(),
-                                "not-inductive",
-                                title + reachabilityText,
-                                violationDetail)));
+                                        counterexample.trace(),
+                                        "not-inductive",
+                                        title + reachabilityText,
+                                        violationDetail)
+                                .about(claimName)));
         counterexample
                 .violatedClaim()
                 .ifPresent(it ->
@@ -265,7 +272,8 @@ public record InductionDocument(InductionReport inductionReport) {
                         new DocumentBlock.FullTrace(
                                 "This is a bug, as this trace from an initial state shows",
                                 instance,
-                                new TitledTrace(trace, "violated", title, violationDetail)));
+                                new TitledTrace(trace, "violated", title, violationDetail)
+                                        .about(claimName)));
                 return;
             }
             case ReachabilityResult.Unreachable(long stateCount) ->

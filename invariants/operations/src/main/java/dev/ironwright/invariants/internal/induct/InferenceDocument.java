@@ -205,11 +205,14 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                                 .trace()
                                 .map(trace ->
                                         new TitledTrace(
-                                                trace,
-                                                "violated",
-                                                "violates the lemma "
-                                                        + exploration.violatedClaims().getFirst(),
-                                                "")));
+                                                        trace,
+                                                        "violated",
+                                                        "violates the lemma "
+                                                                + exploration
+                                                                        .violatedClaims()
+                                                                        .getFirst(),
+                                                        "")
+                                                .about(exploration.violatedClaims().getFirst())));
     }
 
     private void addViolation(InferenceOutcome.Violated violation, DocumentBuilder out) {
@@ -250,10 +253,11 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                                 + boundsSuffix,
                         counterexample.instance(),
                         new TitledTrace(
-                                counterexample.trace(),
-                                "not-inductive",
-                                title,
-                                counterexample.domainViolation().orElse(""))));
+                                        counterexample.trace(),
+                                        "not-inductive",
+                                        title,
+                                        counterexample.domainViolation().orElse(""))
+                                .about(counterexample.claimName())));
         counterexample
                 .lemmaDescription()
                 .ifPresent(lemmaDescription ->

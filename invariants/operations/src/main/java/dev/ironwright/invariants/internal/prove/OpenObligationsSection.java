@@ -91,12 +91,11 @@ record OpenObligationsSection(
                         .violatedClaim()
                         .map(CallFormatter.of(instance)::formatCall)
                         .orElse("");
+        var trace = new TitledTrace(counterexample.trace(), "not-inductive", title, detail);
         out.addGap();
         out.add(
                 new DocumentBlock.FullTrace(
-                        caption,
-                        instance,
-                        new TitledTrace(counterexample.trace(), "not-inductive", title, detail)));
+                        caption, instance, claim.map(trace::about).orElse(trace)));
         counterexample
                 .violatedClaim()
                 .ifPresent(it ->

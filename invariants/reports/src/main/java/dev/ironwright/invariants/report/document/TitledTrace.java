@@ -22,16 +22,37 @@ import java.util.OptionalInt;
 /// @param detail the violated claim with its arguments, or another explanation; may be empty
 /// @param specificationRun the corresponding run of the specification, if a refinement is violated
 /// @param loopStartIndex for a lasso, the index of the state to which the last step returns
+/// @param claimName the claim or goal that the trace is about, if any
 public record TitledTrace(
         Trace trace,
         String verdictLabel,
         String title,
         String detail,
         Optional<AbstractRun> specificationRun,
-        OptionalInt loopStartIndex) {
+        OptionalInt loopStartIndex,
+        Optional<String> claimName) {
 
     public TitledTrace(Trace trace, String verdictLabel, String title, String detail) {
-        this(trace, verdictLabel, title, detail, Optional.empty(), OptionalInt.empty());
+        this(
+                trace,
+                verdictLabel,
+                title,
+                detail,
+                Optional.empty(),
+                OptionalInt.empty(),
+                Optional.empty());
+    }
+
+    /// Returns a copy that is about the named claim or goal.
+    public TitledTrace about(String name) {
+        return new TitledTrace(
+                trace,
+                verdictLabel,
+                title,
+                detail,
+                specificationRun,
+                loopStartIndex,
+                Optional.of(name));
     }
 
     /// Returns the counterexample of a verdict, if it has one.
@@ -50,7 +71,8 @@ public record TitledTrace(
                                     "violates " + claimName,
                                     callFormatter.formatCall(claimInstance),
                                     specificationRun,
-                                    OptionalInt.empty()));
+                                    OptionalInt.empty(),
+                                    Optional.of(claimName)));
             case Verdict.Deadlock(var trace) ->
                     Optional.of(new TitledTrace(trace, "deadlock", "deadlock", ""));
             case Verdict.Failed(var error, var trace) ->
@@ -61,10 +83,11 @@ public record TitledTrace(
             case Verdict.BrokenLink(var claimName, var claimInstance, var _, var _, var trace) ->
                     Optional.of(
                             new TitledTrace(
-                                    trace,
-                                    "violated",
-                                    "violates " + claimName,
-                                    callFormatter.formatCall(claimInstance)));
+                                            trace,
+                                            "violated",
+                                            "violates " + claimName,
+                                            callFormatter.formatCall(claimInstance))
+                                    .about(claimName));
             case Verdict.Holds _, Verdict.HoldsWithin _, Verdict.Unreached _ -> Optional.empty();
         };
     }
@@ -87,7 +110,8 @@ public record TitledTrace(
                 "violates " + claimName,
                 detail,
                 Optional.empty(),
-                OptionalInt.of(lasso.loop()));
+                OptionalInt.of(lasso.loop()),
+                Optional.of(claimName));
     }
 
     /// Returns the trace that comes closest to an unreachable goal.
@@ -97,13 +121,14 @@ public record TitledTrace(
                         "\n",
                         DisabledActionSummary.describeAsLines(instance, obstacle.blockedActions()));
         return new TitledTrace(
-                obstacle.trace(),
-                "unreached",
-                "does not reach " + obstacle.goalName(),
-                disabledReasons);
+                        obstacle.trace(),
+                        "unreached",
+                        "does not reach " + obstacle.goalName(),
+                        disabledReasons)
+                .about(obstacle.goalName());
     }
 
     public static TitledTrace reachingGoal(String goalName, Trace trace) {
-        return new TitledTrace(trace, "reached", "reaches " + goalName, "");
+        return new TitledTrace(trace, "reached", "reaches " + goalName, "").about(goalName);
     }
 }
