@@ -69,7 +69,9 @@ final class LivenessLemmas {
     }
 
     private static boolean hasOtherKind(Class<?> type) {
-        return Stream.of(Claim.class.getPermittedSubclasses(), Temporal.class.getPermittedSubclasses())
+        return Stream.of(
+                        Claim.class.getPermittedSubclasses(),
+                        Temporal.class.getPermittedSubclasses())
                 .flatMap(Stream::of)
                 .filter(kind -> kind != Temporal.class && kind != EventuallyAlways.class)
                 .anyMatch(kind -> kind.isAssignableFrom(type));
@@ -82,7 +84,8 @@ final class LivenessLemmas {
                         .allMatch(Component.TheBounds.class::isInstance)) {
             throw Mistake.malformed(
                     assumption.record(),
-                    assumption.name() + " limits fairness, and has a component other than the bounds",
+                    assumption.name()
+                            + " limits fairness, and has a component other than the bounds",
                     "Move conditions on the state to another assumption.");
         }
         return assumption;

@@ -60,7 +60,7 @@ final class FailureAnalysis {
                 vocabulary,
                 preferences,
                 Library.computedFunctions(),
-                translated.isDraft(),
+                translated.isSafetyDraft(),
                 shouldStop);
     }
 

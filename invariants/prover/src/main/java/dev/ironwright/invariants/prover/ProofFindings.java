@@ -17,6 +17,8 @@ import java.util.Optional;
 /// @param failures the open obligations, in the order in which they were attempted
 /// @param unsupported the constructs outside the supported subset
 /// @param theorem the proved claims that the model's `@Theorem` names
+/// @param livenessProofs the arguments, each after those of its lemmas
+/// @param livenessFailures the open liveness claims, in the same order
 /// @param safetyProof the proof of the safety claims, if only a liveness claim then failed
 /// @param contracts the contracts on which the proved claims rest, or those of a failed proof
 /// @param fixedBounds the bounds that the request or the model's annotations fix
@@ -28,7 +30,7 @@ public record ProofFindings(
         List<ProofOutcome.Unsupported> unsupported,
         List<ClaimType> theorem,
         List<LivenessResult.Proved> livenessProofs,
-        Optional<LivenessFailure> livenessFailure,
+        List<LivenessFailure> livenessFailures,
         Optional<ProofReport> safetyProof,
         List<ContractUse> contracts,
         Map<String, String> fixedBounds,
@@ -87,11 +89,16 @@ public record ProofFindings(
                 unsupported,
                 theorem,
                 livenessProofs,
-                livenessFailure,
+                livenessFailure.stream().toList(),
                 Optional.empty(),
                 List.of(),
                 Map.of(),
                 List.of(),
                 List.of());
+    }
+
+    /// Returns the first open liveness claim.
+    public Optional<LivenessFailure> livenessFailure() {
+        return livenessFailures.stream().findFirst();
     }
 }

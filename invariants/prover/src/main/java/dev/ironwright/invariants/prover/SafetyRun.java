@@ -73,7 +73,10 @@ record SafetyRun(
                             () -> analysis.add(failure));
                     return finder.isPresent() && !translated.isDraft();
                 };
-        return assumesLemmas() ? search.runAssumingLemmas(onFailure) : search.run(onFailure);
+        boolean hasLiveness = !translated.selection().livenessClaims().isEmpty();
+        return assumesLemmas()
+                ? search.runAssumingLemmas(hasLiveness, onFailure)
+                : search.run(onFailure);
     }
 
     /// Returns the outcome for the open obligations.

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -320,10 +319,9 @@ class LivenessProofsTest {
     }
 
     @Tag("integration")
-    @ParameterizedTest
-    @ValueSource(strings = {".capacity(1)", ".assume(\"few\", Few.class)"})
-    void settingThatDisablesStepsIsUnsupported(String setting) {
-        var source = exchangeWith(".fairDelivery()", ".fairDelivery()" + setting);
+    @Test
+    void capacityIsUnsupportedBecauseItDisablesSteps() {
+        var source = exchangeWith(".fairDelivery()", ".fairDelivery().capacity(1)");
         assertInstanceOf(ProofOutcome.Unsupported.class, prove(source, SOLVER_ONLY).outcome());
         assertProved(prove(source));
     }

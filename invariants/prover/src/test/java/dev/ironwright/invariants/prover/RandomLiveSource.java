@@ -24,6 +24,119 @@ final class RandomLiveSource {
         return new RandomLiveSource(seed).generate();
     }
 
+    /// Returns a model whose claim `Goal` has a stated proof, with lemmas and assumptions.
+    static String composedOf(long seed) {
+        var generator = new RandomLiveSource(seed);
+        var source = generator.generate();
+        var assumed = generator.maybe(0.3, generator.pick("Unflagged", "Quiet"));
+        var setting = assumed.isEmpty() ? "" : ".assume(\"it\", " + assumed + ".class)";
+        var model =
+                source.substring(0, source.indexOf("record Goal"))
+                        .replace(".over(", setting + ".over(");
+        return model + generator.constraint(assumed) + generator.composedClaims() + "}";
+    }
+
+    private String constraint(String name) {
+        var after = pick("!it.state().flag", "!it.state().flag || it.state().stage != Stage.C");
+        var step =
+                pick(
+                        "!it.before().flag",
+                        "it.after().stage != Stage.C",
+                        "it.before().stage != Stage.C");
+        return switch (name) {
+            case "Unflagged" ->
+                    "record Unflagged(At<Node> it) implements Constraint { public boolean holds() {"
+                            + " return "
+                            + after
+                            + "; } }\n";
+            case "Quiet" ->
+                    "record Quiet(Change<Node> it) implements StepConstraint { public boolean"
+                            + " holds() { return "
+                            + step
+                            + "; } }\n";
+            default -> "";
+        };
+    }
+
+    private String composedClaims() {
+        var assumptions = maybe(0.5, "Calm.class, ") + maybe(0.4, "Live.class, ");
+        var host = maybe(assumptions.contains("Live") ? 0.7 : 0.1, "node.id().index() == 0 && ");
+        boolean receives = actions.get(1).contains("Receive") && random.nextInt(4) > 0;
+        var kind = pick("LeadsTo", "LeadsTo", "Settles", "Eventually", "AlwaysEventually");
+        return """
+        @Assumed("Calm.") record Calm(At<Node> node) implements EventuallyAlways { public boolean holds() { return %s; } }
+        @Assumed("Live.") record Live() implements FairOnly {
+            public boolean holds() { return true; }
+            public boolean runs(HostId host) { return %s; }
+            public boolean delivers(Packet<?> packet) { return %s; }
+        }
+        """
+                        .formatted(
+                                pick(
+                                        "!node.state().flag",
+                                        "node.state().flag",
+                                        "node.state().stage != Stage.A"),
+                                pick("true", "host.index() == 0"),
+                                pick(
+                                        "true",
+                                        "packet.source().index() == 0",
+                                        "packet.message() instanceof Q"))
+                + claim(
+                        "Starts",
+                        assumptions,
+                        random.nextInt(4) > 0 ? "S0" : "",
+                        host + "it == Stage.A",
+                        "it != Stage.A")
+                + claim(
+                        "Ends",
+                        assumptions,
+                        receives ? "P" : "S1",
+                        host
+                                + "it == Stage.B"
+                                + (receives ? " && sent.stream().anyMatch(this::helps)" : ""),
+                        "it == Stage.C")
+                + """
+                @Proof(uses = {%s}) record Goal(At<Node> node) implements %s {
+                    public boolean from() { return %s; }
+                    public boolean to() { return node.state().stage %s; }
+                    %s
+                }
+                """
+                        .formatted(
+                                assumptions
+                                        + maybe(0.8, "Starts.class, ")
+                                        + maybe(0.8, "Ends.class"),
+                                kind,
+                                host
+                                        + pick(
+                                                "true",
+                                                "node.state().stage == Stage.B",
+                                                "node.state().flag"),
+                                pick("== Stage.C", "== Stage.C", "!= Stage.A"),
+                                kind.equals("Settles")
+                                        ? ""
+                                        : "public boolean holds() { return !from() || to(); }");
+    }
+
+    /// Returns a lemma with a helpful action, a helpful message `P`, or else an automatic proof.
+    private static String claim(String name, String uses, String helper, String from, String to) {
+        return """
+        @Proof(uses = {%s}) %s record %s(At<Node> node, Packets<P> sent) implements %s {
+            public boolean from() { var it = node.state().stage; return %s; }
+            public boolean to() { var it = node.state().stage; return %s; }
+            %s boolean helps(Packet<P> packet) { return packet.destination().equals(node.id()); }
+        }
+        """
+                .formatted(
+                        uses,
+                        helper.startsWith("S") ? "@Helpful(" + helper + ".class)" : "",
+                        name,
+                        helper.isEmpty() ? "LeadsTo" : "Settles",
+                        from,
+                        to,
+                        helper.equals("P") ? "@Helpful" : "");
+    }
+
     private String generate() {
         var network = List.of(Network.values()).get(random.nextInt(Network.values().length));
         addAction("A", "B", false, send(0.7), "self.flag");

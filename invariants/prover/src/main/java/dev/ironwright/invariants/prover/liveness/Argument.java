@@ -10,10 +10,14 @@ import java.util.List;
 
 /// Reduces the facts of a finished proof to those that it needs, and writes them as numbered steps.
 final class Argument {
-    /// Names the fact that the hosts are finitely many, which deserves no caveat.
-    static final String HOST_COUNTS = "the number of hosts";
+    static final String BOUND_AS_RANK = "Bound as rank:";
 
     private Argument() {}
+
+    static String caveatFor(String bound) {
+        return "%s progress relies on the bound `%s`, and is not proved without it."
+                .formatted(BOUND_AS_RANK, bound);
+    }
 
     /// Returns the argument, given all facts in the order of their derivation.
     static LivenessResult of(TemporalClaim claim, List<Fact> facts) {
@@ -59,15 +63,9 @@ final class Argument {
                                     ? "."
                                     : " (by " + String.join(", ", references) + ")."));
         }
-        var caveats =
-                used.stream()
-                        .filter(it ->
-                                it.kind() == Fact.Kind.BOUND && !it.text().equals(HOST_COUNTS))
-                        .map(it ->
-                                "Bound as rank: progress relies on %s, and is not proved without it."
-                                        .formatted(it.text()));
+        var caveats = used.stream().flatMap(it -> it.bound().stream()).map(Argument::caveatFor);
         return new LivenessResult.Proved(
-                claim.type().name(),
+                claim,
                 steps,
                 used.stream().flatMap(it -> it.fairness().stream()).distinct().toList(),
                 caveats.toList());

@@ -80,7 +80,7 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
                 "Rank: the position in the chain. No step goes back or leaves it. The helpful step"
                         + " of each link is fair, stays enabled, and advances.";
         return new LivenessResult.Proved(
-                claim.type().name(),
+                claim,
                 Values.prepend(rule, exampleLinks),
                 used.stream().map(FairStep::fairness).distinct().toList(),
                 isEntered

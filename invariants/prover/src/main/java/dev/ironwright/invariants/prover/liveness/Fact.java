@@ -23,6 +23,7 @@ final class Fact {
     enum Kind {
         HYPOTHESIS,
         BOUND,
+        ASSUMED,
         STABLE,
         RANK,
         PROGRESS,
@@ -40,6 +41,7 @@ final class Fact {
     private List<Fact> available = List.of();
     private Predicate<List<Fact>> follows = _ -> true;
     private Optional<String> fairness = Optional.empty();
+    private Optional<String> bound = Optional.empty();
 
     /// Creates a fact, given as conditions on the state before a step and on its successor.
     Fact(Kind kind, String text, Term now, Function<SymbolicState, Term> next) {
@@ -61,6 +63,16 @@ final class Fact {
     Fact assuming(String fairnessName) {
         fairness = Optional.of(fairnessName);
         return this;
+    }
+
+    /// Records that the fact is about this bound of the model, and returns it.
+    Fact about(String boundName) {
+        bound = Optional.of(boundName);
+        return this;
+    }
+
+    Optional<String> bound() {
+        return bound;
     }
 
     Kind kind() {

@@ -4,22 +4,27 @@ import static dev.ironwright.invariants.prover.logic.Terms.or;
 
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
+import dev.ironwright.invariants.prover.solver.ObligationSolver.Premise;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.protocols.Chain;
+import dev.ironwright.protocols.EventuallyAlways;
+import dev.ironwright.protocols.Settles;
+import dev.ironwright.protocols.Values;
 
 import java.util.List;
 
 /// Proves one liveness claim by the rule for its kind.
-public final class LivenessProof {
-    private LivenessProof() {}
+///
+/// @param facts the lemmas and assumptions that the claim names
+public record LivenessProof(Queries queries, SymbolicFairness fairness, List<EventualFact> facts) {
 
     /// Attempts the proof.
     ///
     /// @param exampleLinks for a chain, its links at one size
-    public static LivenessResult attempt(
-            Queries queries, SymbolicFairness fairness, List<String> exampleLinks) {
+    public LivenessResult attempt(List<String> exampleLinks) {
         var claim = queries.claim();
-        if (queries.refutes("the claim has no tuple", Effort.QUICK, () -> Terms.TRUE)) {
+        if (!isComposed()
+                && queries.refutes("the claim has no tuple", Effort.QUICK, () -> Terms.TRUE)) {
             return LivenessResult.Proved.vacuous(
                     claim, "its @When condition is false, or it ranges over nothing");
         }
@@ -31,9 +36,58 @@ public final class LivenessProof {
                     queries.formulasOf(List.of(), failure),
                     false);
         }
-        return Failures.ignored(() ->
-                claim.type().is(Chain.class)
-                        ? new ChainProof(queries, fairness, exampleLinks).prove()
-                        : new SuffixProof(queries, fairness).prove());
+        return Failures.ignored(() -> {
+            if (claim.type().is(Chain.class)) {
+                assert facts.isEmpty();
+                return new ChainProof(queries, fairness, exampleLinks).prove();
+            }
+            return isComposed()
+                    ? new ComposedProof(queries, fairness, facts).prove()
+                    : new SuffixProof(queries, fairness, facts).prove();
+        });
+    }
+
+    /// Like [#attempt], but also shows that the claim is an [EventualFact].
+    public LivenessResult attemptAsLemma(List<String> exampleLinks) {
+        var result = attempt(exampleLinks);
+        if (result instanceof LivenessResult.Open
+                || isComposed()
+                || queries.claim().type().is(EventuallyAlways.class)) {
+            return result;
+        }
+        return Failures.ignored(new ComposedProof(queries, fairness, List.of())::proveGoalStable)
+                .orElse(result);
+    }
+
+    /// Returns true if the proof is stated instead of guessed.
+    private boolean isComposed() {
+        var type = queries.claim().type();
+        return type.is(Settles.class)
+                || HelpfulStep.isDeclaredBy(type)
+                || facts.stream().anyMatch(it -> !it.isAssumed());
+    }
+
+    /// Returns a proof with a caveat if a short query shows that it is vacuous.
+    ///
+    /// @param assumptions those of the claim and of all its lemmas
+    public LivenessResult.Proved notingVacuity(
+            LivenessResult.Proved proof, List<EventualFact> assumptions) {
+        var claim = queries.claim();
+        var state = queries.state();
+        var premises = Values.map(assumptions, it -> new Premise(it.name(), it.holdsIn(state)));
+        if (isComposed()) {
+            var isPending =
+                    Failures.ignored(
+                            () -> Terms.and(claim.from(state), Terms.not(claim.to(state))));
+            if (queries.excludes(
+                    "its goal can be pending", List.of(new Premise("pending", isPending)))) {
+                return proof.withCaveat(
+                        "Vacuous: there is no state in which " + claim.describePending() + ".");
+            }
+        }
+        return !assumptions.isEmpty()
+                        && queries.excludes("its assumptions are consistent", premises)
+                ? proof.withCaveat("Vacuous: its assumptions cannot hold together.")
+                : proof;
     }
 }

@@ -1,7 +1,10 @@
 package dev.ironwright.invariants.prover.liveness;
 
 import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 
 /// How the proof of one liveness claim ended.
@@ -12,11 +15,59 @@ public sealed interface LivenessResult {
     /// @param steps numbered sentences, which refer to each other
     /// @param fairness the fairness assumptions that it uses
     /// @param caveats sentences that start with `Vacuous:`, `Conditional:` or `Bound as rank:`
-    record Proved(String claim, List<String> steps, List<String> fairness, List<String> caveats)
+    /// @param lemmas the liveness claims that it names
+    /// @param isLemma whether the claim was proved only because another one names it
+    record Proved(
+            ClaimType type,
+            List<String> steps,
+            List<String> fairness,
+            List<String> caveats,
+            List<String> lemmas,
+            boolean isLemma)
             implements LivenessResult {
+        Proved(
+                TemporalClaim claim,
+                List<String> steps,
+                List<String> fairness,
+                List<String> caveats) {
+            this(claim.type(), steps, fairness, caveats, List.of(), false);
+        }
+
         static Proved vacuous(TemporalClaim claim, String reason) {
+            return new Proved(claim, List.of(), List.of(), List.of("Vacuous: " + reason + "."));
+        }
+
+        public String claim() {
+            return type.name();
+        }
+
+        /// Returns the eventual assumptions on which the claim rests, also through its lemmas.
+        public List<ClaimType> assumptions() {
+            return type.assumptions();
+        }
+
+        public Proved withCaveat(String caveat) {
             return new Proved(
-                    claim.type().name(), List.of(), List.of(), List.of("Vacuous: " + reason + "."));
+                    type, steps, fairness, Values.append(caveats, caveat), lemmas, isLemma);
+        }
+
+        /// Returns a copy that also has the fairness and the ranks of these lemmas.
+        public Proved restingOn(List<Proved> proofs, boolean isOnlyLemma) {
+            var allFairness = new LinkedHashSet<>(fairness);
+            var allCaveats = new LinkedHashSet<>(caveats);
+            for (var lemma : proofs) {
+                allFairness.addAll(lemma.fairness);
+                allCaveats.addAll(
+                        Values.filter(lemma.caveats, it -> it.startsWith(Argument.BOUND_AS_RANK)));
+            }
+            var names = Values.map(proofs, Proved::claim);
+            return new Proved(
+                    type,
+                    steps,
+                    List.copyOf(allFairness),
+                    List.copyOf(allCaveats),
+                    names,
+                    isOnlyLemma);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -27,8 +28,15 @@ record Measure(
     ///
     /// @param description completes a sentence that starts with the measure's name
     /// @param isViolated tells whether a step changes the measure in any other way
+    /// @param rankMethod the `@Rank` method that defines the order
     record Direction(
-            String description, BiFunction<SymbolicState, SymbolicState, Term> isViolated) {}
+            String description,
+            BiFunction<SymbolicState, SymbolicState, Term> isViolated,
+            Optional<Method> rankMethod) {
+        Direction(String description, BiFunction<SymbolicState, SymbolicState, Term> isViolated) {
+            this(description, isViolated, Optional.empty());
+        }
+    }
 
     Measure(
             String name,

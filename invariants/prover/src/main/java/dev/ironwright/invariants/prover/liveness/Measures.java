@@ -82,7 +82,8 @@ final class Measures {
         for (var method : Values.filter(claim.rankMethods(), it -> it.getParameterCount() == 0)) {
             all.addNumber(
                     new Place(
-                            method.getName() + "()", state -> Value.of(claim.rank(state, method))));
+                            method.getName() + "()", state -> Value.of(claim.rank(state, method))),
+                    Optional.of(method));
         }
         system.layout().roles().forEach(all::addRole);
         system.sharedClass()
@@ -233,6 +234,10 @@ final class Measures {
     }
 
     private void addNumber(Place place) {
+        addNumber(place, Optional.empty());
+    }
+
+    private void addNumber(Place place, Optional<Method> rankMethod) {
         BiFunction<Value, Value, Term> differ =
                 (before, after) -> not(equal(before.term(), after.term()));
         var directions =
@@ -244,7 +249,8 @@ final class Measures {
                                                 differ.apply(before, after),
                                                 or(
                                                         less(before.term(), after.term()),
-                                                        not(Finiteness.isAbove(before.term())))))),
+                                                        not(Finiteness.isAbove(before.term()))))),
+                                rankMethod),
                         new Direction(
                                 "never falls and has an upper limit",
                                 place.anyChange((before, after) ->
@@ -252,7 +258,8 @@ final class Measures {
                                                 differ.apply(before, after),
                                                 or(
                                                         less(after.term(), before.term()),
-                                                        not(Finiteness.isBelow(before.term())))))));
+                                                        not(Finiteness.isBelow(before.term()))))),
+                                rankMethod));
         Function<SymbolicState, Term> limit =
                 state ->
                         place.keys.allMatch(
@@ -339,7 +346,10 @@ final class Measures {
                         "gains a packet only in place of one with a higher `%s()`"
                                 .formatted(method.getName());
                 directions.add(
-                        new Direction(text, (before, after) -> breaksRank(method, before, after)));
+                        new Direction(
+                                text,
+                                (before, after) -> breaksRank(method, before, after),
+                                Optional.of(method)));
             }
         }
         BiFunction<SymbolicState, SymbolicState, Term> changes =

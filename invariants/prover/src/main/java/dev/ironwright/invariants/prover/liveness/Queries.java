@@ -5,9 +5,9 @@ import static dev.ironwright.invariants.prover.logic.Terms.and;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 
-import dev.ironwright.invariants.prover.library.Outcomes.Certainty;
 import dev.ironwright.invariants.prover.logic.Aggregates;
 import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.solver.ObligationSolver;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Premise;
@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,7 +37,13 @@ public final class Queries {
     /// The result of a safety proof.
     ///
     /// @param state the state of which the premises are true
-    public record Invariants(SymbolicState state, List<Premise> premises) {}
+    /// @param relatedTo returns the premises without the guesses that cannot concern a formula
+    /// @param stepsFrom returns the steps of one name from that state
+    public record Invariants(
+            SymbolicState state,
+            List<Premise> premises,
+            Function<Term, List<Premise>> relatedTo,
+            Function<String, Cases<SymbolicStep>> stepsFrom) {}
 
     /// Identifies an obligation, apart from the facts that it assumes.
     private record Key(Object subject, String name) {}
@@ -48,7 +55,7 @@ public final class Queries {
     private final SymbolicState state;
     private final List<Premise> premises;
     private final ObligationSolver solver;
-    private final Map<String, Cases<SymbolicStep>> stepsByName = new HashMap<>();
+    private final Invariants invariants;
     private final ListMultimap<Key, Set<Fact>> proofs = ArrayListMultimap.create();
     private final Set<Attempt> failedAttempts = new HashSet<>();
     private final Map<Key, IdentityHashMap<SymbolicStep, Term>> violations = new HashMap<>();
@@ -62,6 +69,7 @@ public final class Queries {
         this.system = system;
         this.claim = claim;
         this.solver = solver;
+        this.invariants = invariants;
         state = invariants.state;
         premises = Values.append(invariants.premises, new Premise("on the tuple", claim.applies()));
     }
@@ -152,6 +160,37 @@ public final class Queries {
         return true;
     }
 
+    /// Tries with full effort to show that a condition is false wherever some premises hold. Returns
+    /// the query if it stays open.
+    Optional<List<Term>> openQuery(String name, List<Premise> known, Supplier<Term> violation) {
+        var goal = Failures.attempt(violation).result();
+        if (goal.isFalse()) {
+            return Optional.empty();
+        }
+        var assumed = withInvariants(known, goal);
+        var title = claim.type().name() + ": " + name;
+        var result = solver.refute(title, assumed, goal, Effort.WITH_OTHER_SEEDS);
+        if (!result.isProved()) {
+            return Optional.of(Values.append(ObligationSolver.formulasOf(assumed), goal));
+        }
+        entries.add(
+                new QueryFolder.Entry(
+                        title, "proved", Values.map(assumed, Premise::name), result.queryFiles()));
+        return Optional.empty();
+    }
+
+    /// Returns true if a short query shows that no reachable state satisfies these premises.
+    boolean excludes(String name, List<Premise> known) {
+        return solver.findsContradiction(
+                claim.type().name() + ": " + name, withInvariants(known, Terms.TRUE));
+    }
+
+    private List<Premise> withInvariants(List<Premise> known, Term goal) {
+        var related =
+                invariants.relatedTo.apply(and(goal, and(ObligationSolver.formulasOf(known))));
+        return Values.concat(Values.append(related, premises.getLast()), known);
+    }
+
     private ObligationSolver.Result refuteByMatching(
             String title, List<Premise> assumed, Term goal) {
         UnaryOperator<Term> weaken =
@@ -167,13 +206,7 @@ public final class Queries {
 
     /// Returns the condition that a step can go in a way that satisfies a condition.
     Term anyStep(String stepName, Function<SymbolicStep, Term> condition) {
-        return stepsByName
-                .computeIfAbsent(
-                        stepName,
-                        _ ->
-                                new Cases<>(test ->
-                                        system.anyStep(state, stepName, Certainty.POSSIBLE, test)))
-                .anyMatch(condition);
+        return invariants.stepsFrom.apply(stepName).anyMatch(condition);
     }
 
     /// Shows that a condition is false for each of the steps, as far as the facts allow them.

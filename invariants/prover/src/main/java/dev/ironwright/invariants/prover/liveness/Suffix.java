@@ -12,11 +12,14 @@ import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -35,6 +38,7 @@ final class Suffix {
     private final List<Fact> facts;
     private final List<String> steps;
     private final Map<Measure, Fact> ranks = new LinkedHashMap<>();
+    private final Set<Method> usedRankMethods = new HashSet<>();
     private final List<Scope> disabled = new ArrayList<>();
     private final Map<Object, Scope> interrupted = new LinkedHashMap<>();
 
@@ -69,6 +73,11 @@ final class Suffix {
     /// Returns the measures that have stopped changing, with those facts.
     Map<Measure, Fact> ranks() {
         return Collections.unmodifiableMap(ranks);
+    }
+
+    /// Returns true if a measure has stopped changing because of this `@Rank` method.
+    boolean usesRank(Method method) {
+        return usedRankMethods.contains(method);
     }
 
     /// Returns the steps that may still change the state.
@@ -134,6 +143,7 @@ final class Suffix {
                                 next -> not(measure.changes().apply(state, next)));
                 add(fact, follows);
                 ranks.put(measure, fact);
+                direction.rankMethod().ifPresent(usedRankMethods::add);
                 return;
             }
         }

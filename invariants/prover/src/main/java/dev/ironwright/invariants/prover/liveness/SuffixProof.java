@@ -48,10 +48,16 @@ final class SuffixProof {
     private final TemporalClaim claim;
     private final SymbolicState state;
     private final Finiteness finiteness;
+    private final List<EventualFact> assumptions;
+
+    /// The candidates for ranks.
     private final List<Measure> measures;
+
+    /// The name of the goal in sentences.
     private final String goal;
 
-    SuffixProof(Queries queries, SymbolicFairness fairness) {
+    SuffixProof(Queries queries, SymbolicFairness fairness, List<EventualFact> assumptions) {
+        this.assumptions = assumptions;
         this.queries = queries;
         this.fairness = fairness;
         system = queries.system();
@@ -111,11 +117,16 @@ final class SuffixProof {
         if (claim.type().is(LeadsTo.class) || claim.type().is(Eventually.class)) {
             facts.addAll(stableFacts(facts.getFirst()));
         }
+        // The start may precede the suffix, so the stable facts must not rest on these.
+        for (var it : assumptions) {
+            var text = "From some point on, " + it.name() + " holds by assumption";
+            facts.add(new Fact(Fact.Kind.ASSUMED, text, it.holdsIn(state), it::holdsIn));
+        }
 
         facts.add(
                 new Fact(
                         Fact.Kind.BOUND,
-                        Argument.HOST_COUNTS,
+                        "the number of hosts",
                         and(Values.map(sizes, Finiteness::exceeds)),
                         _ -> Terms.TRUE));
         system.domains()
@@ -123,10 +134,12 @@ final class SuffixProof {
                 .forEach((name, values) ->
                         facts.add(
                                 new Fact(
-                                        Fact.Kind.BOUND,
-                                        "the bound `" + name + "`",
-                                        values.allMatch(it -> Finiteness.exceeds(it.term())),
-                                        _ -> Terms.TRUE)));
+                                                Fact.Kind.BOUND,
+                                                "the bound `" + name + "`",
+                                                values.allMatch(
+                                                        it -> Finiteness.exceeds(it.term())),
+                                                _ -> Terms.TRUE)
+                                        .about(name)));
         return facts;
     }
 
@@ -342,8 +355,7 @@ final class SuffixProof {
                                 + "a rank may be missing: add a @Rank method that these steps"
                                 + " lower, or a lemma that limits what they raise.");
         for (var method : claim.rankMethods()) {
-            if (suffix.ranks().values().stream()
-                    .noneMatch(it -> it.text().contains("`" + method.getName() + "()`"))) {
+            if (!suffix.usesRank(method)) {
                 advice.append(
                         " The rank %s() was not used, because it may rise or have no lower limit."
                                 .formatted(method.getName()));

@@ -25,11 +25,13 @@ import dev.ironwright.invariants.prover.value.Settings;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.invariants.prover.value.Value.Marker;
+import dev.ironwright.protocols.FairOnly;
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -37,13 +39,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The fairness of a setup, after the last fault that has a budget. A condition counts as taken if it
 /// may be, and as enabled only if it certainly is. The reverse of either would be unsound.
 public final class SymbolicFairness {
-    /// The settings that neither force nor disable a step.
+    /// The settings that neither force nor disable a step, and `assume`.
     private static final Set<String> NEUTRAL_SETTINGS =
             Set.of(
+                    "assume",
                     "hosts",
                     "over",
                     "shared",
@@ -67,12 +71,28 @@ public final class SymbolicFairness {
     private final Layout layout;
     private final Cases<Settings.Call> settings;
     private final List<FairStep> fairSteps = new ArrayList<>();
+    private final AssumedConstraints constraints;
+
+    /// The [FairOnly] assumptions.
+    private final List<ClaimType> limits;
 
     public SymbolicFairness(TransitionSystem system) {
+        this(system, system.settings(), List.of());
+    }
+
+    private SymbolicFairness(
+            TransitionSystem system, Cases<Settings.Call> settings, List<ClaimType> limits) {
         this.system = system;
+        this.settings = settings;
+        this.limits = limits;
         layout = system.layout();
-        settings = system.settings();
+        constraints = AssumedConstraints.of(system, settings.values());
         settings.values().stream().distinct().forEach(this::add);
+    }
+
+    /// Returns the fairness of only the hosts and packets that these [FairOnly] assumptions select.
+    public SymbolicFairness limitedBy(List<ClaimType> assumptions) {
+        return new SymbolicFairness(system, settings, assumptions);
     }
 
     private void add(Settings.Call call) {
@@ -183,6 +203,37 @@ public final class SymbolicFairness {
                                                         List.of(Role.indexOf(host)))))));
     }
 
+    /// Returns true only if the steps of a host are fair.
+    public Term keepsRunning(Value host) {
+        return host == Marker.UNDEFINED
+                ? Terms.TRUE
+                : and(staysUp(host), isWithinLimits("runs", host));
+    }
+
+    /// Returns true only if the receipt of a packet is fair.
+    public Term isDelivered(Value packet) {
+        return and(keepsRunning(packet.field(1)), isWithinLimits("delivers", packet));
+    }
+
+    private Term isWithinLimits(String method, Value subject) {
+        var evaluator = system.evaluator();
+        var conditions = new ArrayList<Term>();
+        for (var limit : Values.filter(limits, it -> implementsItself(it.record(), method))) {
+            var bounds = Values.map(limit.components(), _ -> system.domains().bounds());
+            var instance = evaluator.construct(limit.record(), bounds);
+            conditions.add(
+                    Failures.holdsWithoutFailure(() ->
+                            evaluator.call(instance, FairOnly.class, method, subject).condition()));
+        }
+        return and(conditions);
+    }
+
+    private static boolean implementsItself(Class<?> limit, String method) {
+        return Stream.of(limit.getMethods())
+                .anyMatch(it ->
+                        it.getName().equals(method) && it.getDeclaringClass() != FairOnly.class);
+    }
+
     private Term mayCrash(Value host, Role role) {
         return and(
                 Equality.of(host.field(0), role.host(Terms.ZERO).field(0)),
@@ -218,9 +269,16 @@ public final class SymbolicFairness {
         return and(facts);
     }
 
-    /// Returns the sentences that state how long faults last.
-    public List<String> describeFaults() {
+    /// Returns the sentences that state how long faults last, and which steps are never due.
+    public List<String> describeConditions() {
         var sentences = new ArrayList<String>();
+        if (!constraints.types().isEmpty()) {
+            var names = String.join(", ", Values.map(constraints.types(), Class::getSimpleName));
+            sentences.add(
+                    "A step that an assumed constraint excludes may be taken, but need not be: "
+                            + names
+                            + ".");
+        }
         if (!EnvironmentSteps.describeFaults(system).isEmpty()) {
             sentences.add("For liveness, the faults stay within their budgets.");
         }
@@ -295,26 +353,51 @@ public final class SymbolicFairness {
                         and(
                                 isSelected.apply(fairStep.subjectOf(step)),
                                 changes(state, step),
-                                staysUp(step.host()),
-                                step.received() == Marker.UNDEFINED
-                                        ? Terms.TRUE
-                                        : canArrive(fairStep, state, step.received())));
+                                isDue(fairStep, state, step)));
+    }
+
+    /// Like [#isEnabled] within its declaration, but the step may change nothing, and one reading of a
+    /// clock's domain suffices.
+    Term canTake(FairStep fairStep, SymbolicState state, Function<Value, Term> isSelected) {
+        Function<SymbolicStep, Term> isTaken =
+                step ->
+                        and(
+                                isSelected.apply(fairStep.subjectOf(step)),
+                                isDue(fairStep, state, step));
+        return anyDeclaration(
+                fairStep,
+                () -> anyCertainStep(system.withDeclaredClocks(), fairStep, state, isTaken));
+    }
+
+    /// Returns true only if no fault or assumption relieves the system of a step.
+    private Term isDue(FairStep fairStep, SymbolicState state, SymbolicStep step) {
+        return step.received() == Marker.UNDEFINED
+                ? keepsRunning(step.host())
+                : and(
+                        keepsRunning(step.host()),
+                        isWithinLimits("delivers", step.received()),
+                        canArrive(fairStep, state, step.received()));
     }
 
     private Term anyCertainStep(
             FairStep fairStep, SymbolicState state, Function<SymbolicStep, Term> condition) {
+        return anyCertainStep(system, fairStep, state, condition);
+    }
+
+    private Term anyCertainStep(
+            TransitionSystem steps,
+            FairStep fairStep,
+            SymbolicState state,
+            Function<SymbolicStep, Term> condition) {
+        Function<SymbolicStep, Term> matches =
+                step ->
+                        Failures.and(
+                                fairStep.covers(step),
+                                () -> and(condition.apply(step), constraints.allow(state, step)));
         return or(
                 Values.map(
                         fairStep.actions(),
-                        action ->
-                                system.anyStep(
-                                        state,
-                                        action.name(),
-                                        Certainty.CERTAIN,
-                                        step ->
-                                                Failures.and(
-                                                        fairStep.covers(step),
-                                                        () -> condition.apply(step)))));
+                        it -> steps.anyStep(state, it.name(), Certainty.CERTAIN, matches)));
     }
 
     /// The order of a queue is unknown, so the condition must be enabled whichever packet is its head.
@@ -336,6 +419,7 @@ public final class SymbolicFairness {
                                         step ->
                                                 and(
                                                         Equality.of(step.received(), head),
+                                                        isWithinLimits("delivers", head),
                                                         changes(state, step)))));
     }
 

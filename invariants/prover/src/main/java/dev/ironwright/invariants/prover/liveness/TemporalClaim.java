@@ -22,6 +22,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.LeadsTo;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Rank;
+import dev.ironwright.protocols.Settles;
 import dev.ironwright.protocols.Temporal;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
@@ -30,6 +31,7 @@ import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Records;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -60,6 +62,11 @@ public final class TemporalClaim {
         if (kinds().size() != 1 || SymbolicClaim.isSafetyClaim(type)) {
             throw new UnsupportedConstructException(
                     "a claim of several kinds", "Declare one record for each kind.");
+        }
+        if (type.is(Settles.class)
+                && system.evaluator().overrides(type.record(), Settles.class, "holds")) {
+            throw new UnsupportedConstructException(
+                    "a Settles claim that overrides holds", "State its meaning in from and to.");
         }
         assumptions.add(system.domains().enables(type.record()));
         var declarations = Records.components(type.record());
@@ -167,21 +174,95 @@ public final class TemporalClaim {
         return hosts;
     }
 
+    /// Returns the first host of a role that the tuple names, or the only one of that role.
+    Optional<Value> firstHostOf(Class<?> stateClass) {
+        int index = type.components().indexOf(new Component.Hosts(stateClass));
+        if (index >= 0) {
+            return Optional.ofNullable(
+                    constants.get(Records.components(type.record()).get(index).getName()));
+        }
+        var role = system.layout().role(stateClass);
+        return role.size().equals(Terms.ONE)
+                ? Optional.of(role.host(Terms.ZERO))
+                : Optional.empty();
+    }
+
+    /// Returns the value of the component with this name and meaning, if the claim has one.
+    Optional<Value> valueOf(String name, Component component, SymbolicState state) {
+        int index =
+                Values.map(Records.components(type.record()), RecordComponent::getName)
+                        .indexOf(name);
+        return index >= 0 && type.components().get(index).equals(component)
+                ? Optional.of(components.get(index).apply(state))
+                : Optional.empty();
+    }
+
+    private Value instanceIn(SymbolicState state) {
+        return system.evaluator()
+                .construct(type.record(), Values.map(components, it -> it.apply(state)));
+    }
+
     private Value call(SymbolicState state, Class<?> owner, String method, Value... arguments) {
-        var instance =
-                system.evaluator()
-                        .construct(type.record(), Values.map(components, it -> it.apply(state)));
-        return system.evaluator().call(instance, owner, method, arguments);
+        return system.evaluator().call(instanceIn(state), owner, method, arguments);
+    }
+
+    private boolean hasFromAndTo() {
+        return type.is(LeadsTo.class) || type.is(Settles.class);
+    }
+
+    /// Returns true if a single state obliges the system to reach the goal.
+    boolean hasTrigger() {
+        return type.is(LeadsTo.class) || type.is(Chain.class);
     }
 
     String goalName() {
-        return type.is(LeadsTo.class) ? "to" : type.is(Chain.class) ? "reached" : "holds";
+        return hasFromAndTo() ? "to" : type.is(Chain.class) ? "reached" : "holds";
+    }
+
+    /// Returns a clause that describes a state with work left to do.
+    String describePending() {
+        return hasFromAndTo()
+                ? "`from()` is true and `to()` is false"
+                : "`" + goalName() + "()` is false";
+    }
+
+    private Class<?> declaringType() {
+        return type.is(Settles.class) ? Settles.class : kinds().getFirst();
+    }
+
+    private Term fromOf(Value instance) {
+        if (type.is(Chain.class)) {
+            var links = system.evaluator().call(instance, Chain.class, "links").elements();
+            return links.anyMatch(link -> link.field(1).condition());
+        }
+        return hasFromAndTo()
+                ? system.evaluator().call(instance, declaringType(), "from").condition()
+                : Terms.TRUE;
+    }
+
+    private Term toOf(Value instance) {
+        return system.evaluator().call(instance, declaringType(), goalName()).condition();
+    }
+
+    /// Returns the condition that an instance of the claim's record has no work left to do.
+    Term isSettled(Value instance) {
+        return Terms.not(Failures.and(fromOf(instance), () -> Terms.not(toOf(instance))));
+    }
+
+    /// Returns the trigger, or the `from` of a `Settles` claim.
+    Term from(SymbolicState state) {
+        return type.is(Settles.class) ? fromOf(instanceIn(state)) : trigger(state);
+    }
+
+    /// Returns the goal, or the `to` of a `Settles` claim.
+    Term to(SymbolicState state) {
+        return toOf(instanceIn(state));
     }
 
     /// Returns the goal. Like all conditions of the claim it is exact, because one that depends on an
     /// order has no term.
     public Term goal(SymbolicState state) {
-        return call(state, kinds().getFirst(), goalName()).condition();
+        return type.is(Settles.class) ? isSettled(instanceIn(state)) : to(state);
     }
 
     /// Returns the condition under which a state of a `LeadsTo` or a `Chain` must lead to the goal.
@@ -194,10 +275,10 @@ public final class TemporalClaim {
                                         system.packets(state, SymbolicNetwork.messageClassOf(it))
                                                 .contains(it)));
         if (type.is(Chain.class)) {
-            return and(areInFlight, links(state).anyMatch(link -> link.field(1).condition()));
+            return and(areInFlight, fromOf(instanceIn(state)));
         }
         return type.is(LeadsTo.class)
-                ? Failures.and(areInFlight, () -> call(state, LeadsTo.class, "from").condition())
+                ? Failures.and(areInFlight, () -> fromOf(instanceIn(state)))
                 : Terms.TRUE;
     }
 
@@ -216,10 +297,8 @@ public final class TemporalClaim {
         for (var method : methods) {
             boolean hasValidParameters =
                     method.getParameterCount() == 0 || rankedMessageOf(method).isPresent();
-            boolean isOverloaded =
-                    Values.filter(declared, it -> it.getName().equals(method.getName())).size() > 1;
             if (!hasValidParameters
-                    || isOverloaded
+                    || isOverloaded(method)
                     || !Set.of(int.class, long.class).contains(method.getReturnType())) {
                 throw Mistake.malformed(
                         type.record(),
@@ -229,6 +308,11 @@ public final class TemporalClaim {
             }
         }
         return methods;
+    }
+
+    static boolean isOverloaded(Method method) {
+        var declared = List.of(method.getDeclaringClass().getDeclaredMethods());
+        return Values.filter(declared, it -> it.getName().equals(method.getName())).size() > 1;
     }
 
     static Optional<Class<?>> rankedMessageOf(Method method) {

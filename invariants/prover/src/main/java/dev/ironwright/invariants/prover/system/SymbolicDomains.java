@@ -154,7 +154,7 @@ public record SymbolicDomains(
     }
 
     /// Returns the instances of a record for all combinations of component values.
-    SymbolicCollection instancesOf(
+    public SymbolicCollection instancesOf(
             Class<?> recordClass, List<SymbolicCollection> componentDomains) {
         var prefixes = SymbolicCollection.of(Value.composite(recordClass));
         for (var domain : componentDomains) {
@@ -204,6 +204,15 @@ public record SymbolicDomains(
             }
         }
         return termsByName;
+    }
+
+    /// Returns true if a term depends on an integer bound other than the size of a role.
+    public boolean mentionsLimit(Term term, String boundName) {
+        var bound = integerBounds().get(boundName);
+        return bound != null
+                && !bound.name().isEmpty()
+                && layout.roles().stream().noneMatch(it -> it.size().equals(bound))
+                && term.anySubterm(bound::equals);
     }
 
     /// Returns the integers of each bound: its value, or the length and the elements of a list.

@@ -22,17 +22,17 @@ import dev.ironwright.invariants.prover.validation.StateSampler.Transition;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Translation;
-import dev.ironwright.invariants.prover.value.UnknownValues;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
-import dev.ironwright.invariants.prover.value.Value.Marker;
 import dev.ironwright.protocols.AlwaysEventually;
+import dev.ironwright.protocols.Assumed;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Eventually;
 import dev.ironwright.protocols.EventuallyAlways;
+import dev.ironwright.protocols.FairOnly;
 import dev.ironwright.protocols.Fairness;
 import dev.ironwright.protocols.LeadsTo;
 import dev.ironwright.protocols.Link;
@@ -121,7 +121,13 @@ public final class LivenessValidator {
         for (var claim :
                 Values.filter(
                         claims,
-                        it -> size.size().instance().model().claims().contains(it.type()))) {
+                        it ->
+                                it.type().record().isAnnotationPresent(Assumed.class)
+                                        || size.size()
+                                                .instance()
+                                                .model()
+                                                .claims()
+                                                .contains(it.type()))) {
             for (var tuple :
                     Samples.thinned(size.sampler().tuplesOf(claim.type()), SUBJECTS_PER_STATE)
                             .reversed()) {
@@ -185,6 +191,7 @@ public final class LivenessValidator {
         private final GlobalState state;
         private final CompiledFairness compiled;
         private final RealCalls calls;
+        private final SampledConstants constants;
 
         Comparison(SampledSize size, GlobalState state, GlobalState nextState) {
             this.size = size;
@@ -195,6 +202,7 @@ public final class LivenessValidator {
                             size,
                             new Aggregates(),
                             Map.of("", state, Samples.SUCCESSOR_PREFIX, nextState));
+            constants = new SampledConstants(calls);
         }
 
         void compareClaim(TemporalClaim claim, Claim instance) {
@@ -205,7 +213,7 @@ public final class LivenessValidator {
                         !(value instanceof Packet<?> packet) || state.network().contains(packet);
                 var constant = claim.constants().get(component.getName());
                 if (constant != null) {
-                    assign(constant, value instanceof At<?> host ? host.id() : value);
+                    constants.assign(constant, value instanceof At<?> host ? host.id() : value);
                 }
             }
             require(claim, "the tuple exists", true, claim::applies);
@@ -221,26 +229,34 @@ public final class LivenessValidator {
             }
             require(claim, "the claim is triggered", isTriggered, () -> claim.trigger(current));
             require(claim, "the goal holds", isReached, () -> claim.goal(current));
+            if (instance instanceof FairOnly limit) {
+                compareLimit(claim, limit);
+            }
             if (instance instanceof Chain chain) {
                 compareLinks(claim, CompiledCode.run(claim.type().name(), chain::links));
             }
         }
 
-        /// Gives the unknown constants in a value the parts of a Java value.
-        private void assign(Value constant, Object value) {
-            switch (constant) {
-                case Value.Composite(var type, var fields) -> {
-                    for (int i = 0; i < fields.size(); i++) {
-                        assign(fields.get(i), Records.get(Records.components(type).get(i), value));
-                    }
+        /// A host or a packet that an assumption leaves out must not count as fair.
+        private void compareLimit(TemporalClaim claim, FairOnly limit) {
+            var limited = fairness.limitedBy(List.of(claim.type()));
+            var name = claim.type().name();
+            for (var host : Values.map(state.hosts(), At::id)) {
+                if (!CompiledCode.run(name, () -> limit.runs(host))) {
+                    var subject = constants.of("subject", Optional.of(host));
+                    require(claim, "a host runs", false, () -> limited.keepsRunning(subject));
                 }
-                case Value.OptionalValue(var isPresent, var content) -> {
-                    assign(Value.of(isPresent), ((Optional<?>) value).isPresent());
-                    ((Optional<?>) value).ifPresent(it -> assign(content, it));
+            }
+            for (var packet : Samples.thinned(state.network(), SUBJECTS_PER_STATE)) {
+                if (!CompiledCode.run(name, () -> limit.delivers(packet))) {
+                    var subject = constants.of("subject", Optional.of(packet));
+                    var key = List.of(claim, packet.message().getClass());
+                    require(
+                            key,
+                            "a packet is delivered",
+                            false,
+                            () -> limited.isDelivered(subject));
                 }
-                default ->
-                        calls.encoder()
-                                .encode(value.getClass(), constant.term().name(), List.of(), value);
             }
         }
 
@@ -271,11 +287,12 @@ public final class LivenessValidator {
                                     Map.entry(
                                             action.getSimpleName()
                                                     + host.map(it -> " at " + it).orElse(""),
-                                            Links.action(action, subject("helper", host)));
+                                            Links.action(action, constants.of("helper", host)));
                             case Link.Helper.Deliver(var packet) ->
                                     Map.entry(
                                             "delivery of " + packet,
-                                            Links.delivery(subject("helper", Optional.of(packet))));
+                                            Links.delivery(
+                                                    constants.of("helper", Optional.of(packet))));
                             case Link.Helper.Pass _ ->
                                     throw new UnsupportedConstructException("a timed link");
                         };
@@ -290,25 +307,6 @@ public final class LivenessValidator {
             if (!links.isEmpty()) {
                 exampleLinks.putIfAbsent(claim.type(), sentences);
             }
-        }
-
-        /// Returns unknown constants that now have the value of a host id or a packet.
-        private Value subject(String name, Optional<?> value) {
-            if (value.isEmpty()) {
-                return Marker.UNDEFINED;
-            }
-            if (value.get() instanceof Packet<?> packet) {
-                return Value.composite(
-                        Packet.class,
-                        subject(name + "!source", Optional.of(packet.source())),
-                        subject(name + "!destination", Optional.of(packet.destination())),
-                        subject(name, Optional.of(packet.message())));
-            }
-            var type = value.get().getClass();
-            var path = name + "!" + type.getSimpleName();
-            calls.interpretation().clear(path + ".");
-            calls.encoder().encode(type, path, List.of(), value.get());
-            return new UnknownValues("", Map.of(), _ -> {}).read(type, path, List.of());
         }
 
         void compareFairness(List<Transition> transitions) {
@@ -349,7 +347,7 @@ public final class LivenessValidator {
             }
             subjects.removeIf(it -> enabled.contains(identityOf(fairStep, it)));
             for (var value : Samples.thinned(subjects, SUBJECTS_PER_STATE)) {
-                var subject = subject("subject", value);
+                var subject = constants.of("subject", value);
                 require(
                         List.of(fairStep, classOf(value)),
                         fairStep.fairness() + " is enabled",
@@ -371,7 +369,7 @@ public final class LivenessValidator {
                     Values.filter(
                             fairness.fairSteps(), it -> compiled.covers(it, transition.step()))) {
                 var value = subjectOf(fairStep, transition.step());
-                var subject = subject("subject", value);
+                var subject = constants.of("subject", value);
                 var alike =
                         Values.filter(
                                 fairness.fairSteps(),

@@ -28,6 +28,7 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.model.StepLimit;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -86,6 +87,7 @@ final class StateSampler {
     private Optional<Mistake> firstStepError = Optional.empty();
 
     private final boolean keepsEnvironment;
+    private final List<StepLimit> stepConstraints;
 
     StateSampler(Instance declaredInstance, int walkCount, int walkLength) {
         this(declaredInstance, false, walkCount, walkLength);
@@ -93,10 +95,19 @@ final class StateSampler {
 
     /// Creates a sampler.
     ///
-    /// @param keepsEnvironment whether queues keep their order, and faults last and spend their budgets
+    /// @param keepsEnvironment whether queues keep their order, faults last and spend their budgets,
+    ///     and assumed step constraints apply
     StateSampler(
             Instance declaredInstance, boolean keepsEnvironment, int walkCount, int walkLength) {
         this.keepsEnvironment = keepsEnvironment;
+        stepConstraints =
+                Values.filter(
+                        declaredInstance.model().limits(),
+                        it ->
+                                keepsEnvironment
+                                        && AssumedBound.reasonFor(
+                                                        declaredInstance.setup(), it.record())
+                                                .isPresent());
         instance = relax(declaredInstance, keepsEnvironment);
         tables = new Tables(withClaims(List.of()));
         codec = new StateVectorCodec(tables);
@@ -204,7 +215,7 @@ final class StateSampler {
                         model.bounds(),
                         model.actions(),
                         claims,
-                        List.of(),
+                        stepConstraints,
                         List.of(),
                         model.protocol());
         return new Instance(
@@ -253,12 +264,25 @@ final class StateSampler {
 
     /// Returns an error of a step or a claim in a reached state, other than an overflow.
     Optional<Mistake> firstError(List<ClaimType> claims) {
+        var enabled = Values.filter(claims, instance.model().claims()::contains);
+        var all = Suppliers.memoize(() -> new StateClaims(withClaims(enabled)));
         return firstStepError.or(() ->
                 walkedSteps.stream()
                         .distinct()
+                        .filter(step -> !enabled.isEmpty() && !allHold(all.get(), step))
                         .flatMap(step ->
                                 claims.stream().flatMap(claim -> errorOf(claim, step).stream()))
                         .findFirst());
+    }
+
+    /// Evaluates the claims together, which encodes the state only once.
+    private static boolean allHold(StateClaims claims, Trace trace) {
+        Translation.checkDeadline();
+        try {
+            return claims.violations(trace).isEmpty();
+        } catch (MistakeException _) {
+            return false;
+        }
     }
 
     /// Returns the exception of a claim at the end of a trace, unless it is an overflow.

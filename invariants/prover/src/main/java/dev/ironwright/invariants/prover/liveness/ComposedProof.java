@@ -1,0 +1,293 @@
+package dev.ironwright.invariants.prover.liveness;
+
+import static dev.ironwright.invariants.prover.logic.Terms.and;
+import static dev.ironwright.invariants.prover.logic.Terms.not;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.solver.ObligationSolver.Premise;
+import dev.ironwright.invariants.prover.system.SymbolicState;
+import dev.ironwright.invariants.prover.system.SymbolicStep;
+import dev.ironwright.invariants.prover.system.TransitionSystem;
+import dev.ironwright.invariants.prover.value.Equality;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ActionType;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Proves a liveness claim as its annotations state, without guessing.
+///
+/// All of its [EventualFact]s are true of every state of one suffix. The proof shows that, on a later
+/// suffix, `from` implies `to`: by the rule WF1 if there is a [HelpfulStep], and otherwise in a single
+/// state. That is the meaning of [Settles]. The trigger of a [LeadsTo] must also last until then.
+final class ComposedProof {
+    private static final String ADD_LEMMA =
+            "If that cannot happen, name a lemma or an assumption that excludes it in the claim's"
+                    + " @Proof. Otherwise correct the claim or the step.";
+
+    private final Queries queries;
+    private final SymbolicFairness fairness;
+    private final TransitionSystem system;
+    private final SymbolicState state;
+    private final TemporalClaim claim;
+    private final List<EventualFact> facts;
+    private final List<Premise> premises = new ArrayList<>();
+
+    /// The premises that depend on the state. The others would only slow the queries about steps.
+    private final List<Premise> statePremises = new ArrayList<>();
+
+    /// The assumptions that are also known of the state after a step.
+    private final List<EventualFact> stateAssumptions = new ArrayList<>();
+
+    private final List<Method> constantRanks = new ArrayList<>();
+    private final List<String> steps = new ArrayList<>();
+    private final List<String> usedFairness = new ArrayList<>();
+    private Optional<LivenessResult> failure = Optional.empty();
+
+    ComposedProof(Queries queries, SymbolicFairness fairness, List<EventualFact> facts) {
+        this.queries = queries;
+        this.fairness = fairness;
+        this.facts = facts;
+        system = queries.system();
+        state = queries.state();
+        claim = queries.claim();
+        for (var fact : facts) {
+            premises.add(new Premise(fact.name(), fact.holdsIn(state)));
+            if (fact.readsState()) {
+                statePremises.add(premises.getLast());
+            }
+            if (fact.readsState() && fact.isAssumed()) {
+                stateAssumptions.add(fact);
+            }
+        }
+    }
+
+    LivenessResult prove() {
+        if (claim.hasTrigger()) {
+            // The trigger may precede the suffix, so no fact is available here.
+            for (var name : system.stepNames()) {
+                require(
+                        name + " keeps `from()` true until `to()` is",
+                        List.of(),
+                        () -> queries.anyStep(name, this::losesTrigger));
+            }
+            steps.add("Once `from()` is true, it stays true until `to()` is");
+        }
+        facts.forEach(it ->
+                steps.add(
+                        "From some point on, "
+                                + it.name()
+                                + (it.isAssumed() ? " holds by assumption" : " holds")));
+        if (HelpfulStep.isDeclaredBy(claim.type())) {
+            proveProgress();
+        } else {
+            require("its lemmas imply it", premises, this::isPending);
+            steps.add("Together, they leave no state in which " + claim.describePending());
+        }
+        var numbered =
+                Values.map(Values.range(1, steps.size()), i -> i + ". " + steps.get(i - 1) + ".");
+        return failure.orElseGet(
+                () -> new LivenessResult.Proved(claim, numbered, usedFairness, boundCaveats()));
+    }
+
+    /// Shows that the goal of a claim stays true, so that it can be a lemma. Returns the failure.
+    Optional<LivenessResult> proveGoalStable() {
+        assert facts.isEmpty();
+        for (var name : system.stepNames()) {
+            require(
+                    name + " keeps `" + claim.goalName() + "()` true, as in a lemma it must",
+                    List.of(),
+                    () -> queries.anyStep(name, step -> falsifies(step, claim::to)));
+        }
+        return failure;
+    }
+
+    private void proveProgress() {
+        var helpful = HelpfulStep.of(claim, system.model().actions(), fairness).orElse(null);
+        if (helpful == null) {
+            fail(
+                    "its helpful step is not fair",
+                    "Declare its fairness in the setup, without a condition.",
+                    List.of());
+            return;
+        }
+        Values.filter(claim.rankMethods(), it -> it.getParameterCount() == 0)
+                .forEach(this::requireFallingRank);
+        var goal = "`" + claim.goalName() + "()`";
+        requireOfSteps("keeps " + goal + " true", step -> falsifies(step, claim::to));
+        requireOfSteps("keeps `from()` true until `to()` is", this::losesTrigger);
+        switch (helpful) {
+            case HelpfulStep.OfHost(var fairStep, var host) -> requireProgress(fairStep, host);
+            case HelpfulStep.OfPacket(var fairStep, var selector) ->
+                    requireProgress(fairStep, selector);
+        }
+        usedFairness.add(helpful.fairStep().fairness());
+        steps.add(
+                "Progress: while %s, %s stays enabled. It is fair, and makes %s true forever"
+                        .formatted(claim.describePending(), helpful.fairStep().name(), goal));
+    }
+
+    private void requireFallingRank(Method rank) {
+        var now = claim.rank(state, rank);
+        var name = "`" + rank.getName() + "()`";
+        require(name + " is not negative", premises, () -> Terms.less(now, Terms.ZERO));
+        requireOfSteps(
+                "does not raise " + name, step -> Terms.less(now, claim.rank(step.after(), rank)));
+        constantRanks.add(rank);
+        steps.add("Rank: " + name + " never rises, so it stops changing");
+    }
+
+    private void requireProgress(FairStep fairStep, Value host) {
+        Function<Value, Term> isHelpful = it -> fairStep.areSame(it, host);
+        require(
+                "the helpful host keeps running",
+                premises,
+                () -> and(isPending(), not(fairness.keepsRunning(host))));
+        require(
+                fairStep.name() + " is enabled",
+                premises,
+                () -> and(isPending(), not(fairness.canTake(fairStep, state, isHelpful))));
+        requireEffect(fairStep, isHelpful);
+    }
+
+    /// Fairness is for one packet, so each helpful packet must remain helpful and receivable.
+    private void requireProgress(FairStep fairStep, Method selector) {
+        var packets = state.packetsOf(fairStep.message());
+        Function<Value, Term> isHelpful = it -> claim.rank(state, selector, it);
+        var helpful = packets.filter(isHelpful::apply);
+        require(
+                "a helpful packet is in flight",
+                premises,
+                () -> and(isPending(), helpful.isEmpty()));
+        requireOfSteps(
+                "keeps the helpful packets helpful",
+                step ->
+                        packets.anyMatch(
+                                it -> falsifies(step, at -> claim.rank(at, selector, it))));
+        requireOfSteps(
+                "keeps the helpful packets in flight",
+                step -> {
+                    boolean mayRemove =
+                            system.layout().network().consumes()
+                                    || step.action() == Value.Marker.UNDEFINED;
+                    var after = step.after().packetsOf(fairStep.message());
+                    return mayRemove
+                            ? and(
+                                    isPending(),
+                                    not(claim.to(step.after())),
+                                    not(helpful.allMatch(after::contains)))
+                            : Terms.FALSE;
+                });
+        require(
+                "the delivery of the helpful packets is fair",
+                premises,
+                () -> and(isPending(), not(helpful.allMatch(fairness::isDelivered))));
+        require(
+                fairStep.name() + " is enabled",
+                premises,
+                () ->
+                        and(
+                                isPending(),
+                                helpful.anyMatch(packet ->
+                                        not(
+                                                fairness.canTake(
+                                                        fairStep,
+                                                        state,
+                                                        it -> Equality.of(it, packet))))));
+        requireEffect(fairStep, isHelpful);
+    }
+
+    /// Every helpful step reaches the goal or leaves the suffix, so none of them is a stuttering step.
+    private void requireEffect(FairStep fairStep, Function<Value, Term> isHelpful) {
+        Function<SymbolicStep, Term> misses =
+                step ->
+                        Failures.and(
+                                fairStep.covers(step),
+                                () ->
+                                        and(
+                                                isHelpful.apply(fairStep.subjectOf(step)),
+                                                isPending(),
+                                                not(claim.to(step.after())),
+                                                staysInSuffix(step)));
+        for (var name : Values.map(fairStep.actions(), ActionType::name)) {
+            require(
+                    name + " makes `" + claim.goalName() + "()` true",
+                    premises,
+                    () -> queries.anyStep(name, misses));
+        }
+    }
+
+    private Term isPending() {
+        return and(claim.from(state), not(claim.to(state)));
+    }
+
+    private Term falsifies(SymbolicStep step, Function<SymbolicState, Term> condition) {
+        var before = condition.apply(state);
+        var after = condition.apply(step.after());
+        return after.isRenamingOf(before) ? Terms.FALSE : and(before, not(after));
+    }
+
+    private Term losesTrigger(SymbolicStep step) {
+        return Failures.and(
+                falsifies(step, claim::from),
+                () -> and(not(claim.to(state)), not(claim.to(step.after()))));
+    }
+
+    private Term staysInSuffix(SymbolicStep step) {
+        var conditions = new ArrayList<Term>();
+        for (var rank : constantRanks) {
+            conditions.add(Terms.equal(claim.rank(state, rank), claim.rank(step.after(), rank)));
+        }
+        for (var fact : stateAssumptions) {
+            var after = fact.holdsIn(step.after());
+            boolean isUnchanged = after.isRenamingOf(premises.get(facts.indexOf(fact)).formula());
+            conditions.add(isUnchanged ? Terms.TRUE : after);
+        }
+        return and(conditions);
+    }
+
+    /// A bound limits the progress that is needed if it occurs in a rank or in the domain of a lemma.
+    private List<String> boundCaveats() {
+        var limits = new ArrayList<>(Values.map(constantRanks, it -> claim.rank(state, it)));
+        facts.forEach(it -> limits.addAll(it.domainsIn(state)));
+        var caveats = new ArrayList<String>();
+        system.domains()
+                .integerBounds()
+                .keySet()
+                .forEach(name -> {
+                    if (limits.stream().anyMatch(it -> system.domains().mentionsLimit(it, name))) {
+                        caveats.add(Argument.caveatFor(name));
+                    }
+                });
+        return caveats;
+    }
+
+    private void requireOfSteps(String text, Function<SymbolicStep, Term> violation) {
+        Function<SymbolicStep, Term> inSuffix =
+                it -> Failures.and(violation.apply(it), () -> staysInSuffix(it));
+        for (var name : fairness.recurringSteps()) {
+            require(name + " " + text, statePremises, () -> queries.anyStep(name, inSuffix));
+        }
+    }
+
+    /// Attempts an obligation, unless an earlier one has failed.
+    private void require(String text, List<Premise> known, Supplier<Term> violation) {
+        if (failure.isEmpty()) {
+            queries.openQuery(text, known, violation)
+                    .ifPresent(query -> fail("it was not shown that " + text, ADD_LEMMA, query));
+        }
+    }
+
+    private void fail(String problem, String advice, List<Term> query) {
+        failure =
+                failure.or(
+                        () -> Optional.of(new LivenessResult.Open(problem, advice, query, false)));
+    }
+}

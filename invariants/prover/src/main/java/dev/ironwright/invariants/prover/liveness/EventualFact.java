@@ -1,0 +1,81 @@
+package dev.ironwright.invariants.prover.liveness;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.system.SymbolicClaim;
+import dev.ironwright.invariants.prover.system.SymbolicState;
+import dev.ironwright.invariants.prover.system.TransitionSystem;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.protocols.Assumed;
+import dev.ironwright.protocols.model.Component;
+import dev.ironwright.protocols.model.Records;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a liveness lemma or an assumption says about every state from some point on, in the proof of
+/// a claim. It has finitely many tuples, so one suffix serves all of them.
+///
+/// A component that the claim declares with the same name and type has the claim's value. The others
+/// range over their domains.
+public record EventualFact(TransitionSystem system, TemporalClaim lemma, TemporalClaim claim) {
+
+    public EventualFact {
+        if (lemma.type().components().stream().anyMatch(Component.Packets.class::isInstance)) {
+            throw new UnsupportedConstructException(
+                    "a Packet component in the lemma or assumption " + lemma.type().name(),
+                    "New packets have no common point from which it holds. Use Packets.");
+        }
+    }
+
+    String name() {
+        return lemma.type().name();
+    }
+
+    boolean isAssumed() {
+        return lemma.type().record().isAnnotationPresent(Assumed.class);
+    }
+
+    /// Returns false for a fact that concerns only the bounds.
+    boolean readsState() {
+        return !lemma.type().components().stream().allMatch(Component.TheBounds.class::isInstance);
+    }
+
+    Term holdsIn(SymbolicState state) {
+        var type = lemma.type().record();
+        return Failures.ignored(() ->
+                Terms.implies(
+                        system.domains().enables(type),
+                        system.domains()
+                                .instancesOf(type, rangesIn(state))
+                                .allMatch(lemma::isSettled)));
+    }
+
+    /// Returns formulas that mention the bounds which keep the parameters of a lemma finite.
+    List<Term> domainsIn(SymbolicState state) {
+        var domains = new ArrayList<Term>();
+        var ranges = rangesIn(state);
+        for (int i = 0; i < ranges.size(); i++) {
+            if (!isAssumed() && lemma.type().components().get(i) instanceof Component.Values) {
+                domains.add(Failures.ignored(ranges.get(i)::size));
+            }
+        }
+        return domains;
+    }
+
+    private List<SymbolicCollection> rangesIn(SymbolicState state) {
+        var type = lemma.type();
+        var ranges = new ArrayList<SymbolicCollection>();
+        for (var declaration : Records.components(type.record())) {
+            var component = type.components().get(ranges.size());
+            ranges.add(
+                    claim.valueOf(declaration.getName(), component, state)
+                            .map(SymbolicCollection::of)
+                            .orElseGet(
+                                    () -> SymbolicClaim.rangeOf(system, type, component, state)));
+        }
+        return ranges;
+    }
+}
