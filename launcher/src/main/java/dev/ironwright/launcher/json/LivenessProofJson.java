@@ -6,6 +6,8 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.liveness.LivenessResult;
+import dev.ironwright.invariants.report.AssumptionText;
+import dev.ironwright.protocols.Values;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +15,16 @@ import java.util.List;
 import java.util.Optional;
 
 /// The arguments for the proved liveness claims, or the reason why one is not proved.
-record LivenessProofJson(List<LivenessResult.Proved> proofs, @Nullable FailureJson failure) {
+record LivenessProofJson(
+        List<ArgumentJson> proofs, @Nullable FailureJson failure, List<FailureJson> failures) {
+
+    record ArgumentJson(
+            String claim,
+            List<String> steps,
+            List<String> fairness,
+            List<String> caveats,
+            List<String> lemmas,
+            List<LivenessJson.AssumptionJson> assumes) {}
 
     record FailureJson(
             String claim,
@@ -24,11 +35,31 @@ record LivenessProofJson(List<LivenessResult.Proved> proofs, @Nullable FailureJs
 
     /// Returns empty if the solver attempted no liveness claim.
     static Optional<LivenessProofJson> of(String modelName, ProofReport report) {
-        var proofs = report.findings().livenessProofs();
-        var failure = report.findings().livenessFailure().map(it -> failureJson(modelName, it));
-        return proofs.isEmpty() && failure.isEmpty()
+        var proofs =
+                Values.map(report.findings().livenessProofs(), LivenessProofJson::argumentJson);
+        var failures =
+                Values.map(report.findings().livenessFailures(), it -> failureJson(modelName, it));
+        return proofs.isEmpty() && failures.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new LivenessProofJson(proofs, failure.orElse(null)));
+                : Optional.of(
+                        new LivenessProofJson(
+                                proofs, failures.isEmpty() ? null : failures.getFirst(), failures));
+    }
+
+    private static ArgumentJson argumentJson(LivenessResult.Proved proof) {
+        var assumptions =
+                Values.map(
+                        proof.assumptions(),
+                        it ->
+                                new LivenessJson.AssumptionJson(
+                                        it.name(), AssumptionText.wordsOf(it)));
+        return new ArgumentJson(
+                proof.claim(),
+                proof.steps(),
+                proof.fairness(),
+                proof.caveats(),
+                proof.lemmas(),
+                assumptions);
     }
 
     private static FailureJson failureJson(

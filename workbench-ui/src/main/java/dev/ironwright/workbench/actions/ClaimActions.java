@@ -148,7 +148,7 @@ public final class ClaimActions {
         // In a terminal, inference and a liveness proof are two commands.
         boolean hasCommand =
                 method != ProofMethod.INFER_AND_PROVE
-                        || !ProofAttempt.requestsLiveness(model.model(), request);
+                        || !ProofAttempt.requestsLiveness(model, request);
         var subject =
                 new ConfiguredModel(
                         source.modelNameOrPathProperty().get(),

@@ -11,11 +11,11 @@ import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
 import dev.ironwright.invariants.internal.induct.InferenceResult;
 import dev.ironwright.invariants.internal.prove.ContractsSection;
+import dev.ironwright.invariants.internal.prove.LivenessSection;
 import dev.ironwright.invariants.internal.prove.OpenClaims;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
-import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.report.Sentence;
@@ -35,7 +35,6 @@ import dev.ironwright.workbench.claims.ReportLine.Style;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,7 +111,9 @@ final class ProofResultBuilder {
                                                                 + ".")))));
         var proof = report.findings().safetyProof().orElse(report);
         proof.provedClaims().forEach(name -> addProved(name, proof, List.of()));
-        report.findings().livenessProofs().forEach(it -> addProved(it.claim(), proof, it.steps()));
+        report.findings()
+                .livenessProofs()
+                .forEach(it -> addProved(it.claim(), proof, LivenessSection.outlineOf(it)));
         addFailures(new OpenClaims(report.findings(), document.loadedModel().sources()));
         switch (report.outcome()) {
             case ProofOutcome.NotInductive it -> it.induction().ifPresent(this::addSuggestions);
@@ -183,31 +184,20 @@ final class ProofResultBuilder {
                                     claims.put(
                                             name,
                                             new ClaimOutcome(
-                                                    Severity.BAD, summaryOf(failures), lines)),
+                                                    Severity.BAD,
+                                                    OpenClaims.summaryOf(failures),
+                                                    lines)),
                             () -> reportLines.addAll(lines));
                 });
         open.findings()
-                .livenessFailure()
-                .ifPresent(it ->
+                .livenessFailures()
+                .forEach(it ->
                         claims.put(
                                 it.claim(),
                                 new ClaimOutcome(
                                         Severity.BAD,
                                         "progress not proved",
-                                        linesOf(open.livenessReport()))));
-    }
-
-    private static String summaryOf(Collection<ProofFindings.Failure> failures) {
-        if (failures.stream().allMatch(it -> it.obligation().isImplication())) {
-            return "not implied by its lemmas";
-        }
-        var actions =
-                failures.stream()
-                        .map(it -> it.obligation().actionName().orElse("setup"))
-                        .distinct()
-                        .toList();
-        boolean areConfirmed = failures.stream().allMatch(ProofFindings.Failure::breaksClaim);
-        return (areConfirmed ? "broken by " : "open for ") + String.join(", ", actions);
+                                        linesOf(open.reportOf(it)))));
     }
 
     ProofTask.Output ofInduction(InductionReport report) {

@@ -197,6 +197,51 @@ class FailedProofWindowTest {
 
     @Tag("integration")
     @Test
+    void composedProofShowsEachOpenLemmaAndThenItsOutline() throws IOException {
+        var lemmas =
+                """
+                @Assumed("The oven is eventually left unlocked.") record Unlocked(At<Oven.Host> oven) implements EventuallyAlways {
+                    public boolean holds() { return !oven.state().locked(); }
+                }
+                @Assumed("The timer is eventually left off.") record Untimed(At<Oven.Host> oven) implements EventuallyAlways {
+                    public boolean holds() { return !oven.state().timed(); }
+                }
+                @ProofOnly @Proof(uses = {Untimed.class}) record StaysCold(At<Oven.Host> oven) implements Settles {
+                    public boolean from() { return true; }
+                    public boolean to() { return !oven.state().hot(); }
+                }
+                /// The oven ends up safe to touch.
+                @ProofOnly @Proof(uses = {StaysCold.class}) record Rests(At<Oven.Host> oven) implements Eventually {
+                    public boolean holds() { return !oven.state().hot() && !oven.state().locked(); }
+                }
+                """;
+        try (var window = open(MODEL, LOCKED + TIMED + HOT + lemmas)) {
+            window.click("#prove-Rests");
+            var failed = run(window, "#prove-claims");
+            window.screenshot("proof-open-lemmas");
+            for (var name : List.of("StaysCold", "Rests")) {
+                assertEquals("progress not proved", failed.claims().get(name).summary());
+            }
+        }
+        var complete =
+                lemmas.replace("{Untimed.class", "{HotIsTimed.class, Untimed.class")
+                        .replace("{StaysCold.class", "{Unlocked.class, StaysCold.class");
+        try (var window = open(MODEL, LOCKED + TIMED + HOT + complete)) {
+            window.click("#prove-Rests");
+            var result = run(window, "#prove-claims");
+            assertTrue(result.isProved());
+            assertTrue(result.verdict().text().contains("Liveness assumes Unlocked and Untimed."));
+            Fx.run(() -> window.model().claims().selectedClaimProperty().set(Optional.of("Rests")));
+            window.until("the outline", () -> window.shows("#claim-details"));
+            window.screenshot("proof-outline");
+            var details = text(window, "#claim-details");
+            assertTrue(details.contains("From some point on, StaysCold holds"), details);
+            assertTrue(details.contains("Untimed: The timer is eventually left off."), details);
+        }
+    }
+
+    @Tag("integration")
+    @Test
     void livenessFailsAloneAndItsProofSurvivesARestartButNotAnEdit()
             throws IOException, InterruptedException {
         try (var window = open(MODEL, LOCKED + TIMED)) {

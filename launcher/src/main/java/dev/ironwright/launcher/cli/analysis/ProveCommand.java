@@ -112,8 +112,7 @@ public final class ProveCommand implements Command {
         var model = timeLimit.loadWithinLimit(modelChoice::load);
         var loadedModel = model.compiledModel();
         var attempt = createAttempt(loadedModel, request.withTimeLimit(timeLimit.timeLeft()));
-        if (options.hasOption("--infer")
-                && ProofAttempt.requestsLiveness(loadedModel.model(), request)) {
+        if (options.hasOption("--infer") && ProofAttempt.requestsLiveness(loadedModel, request)) {
             throw CommandFailure.usageError(
                     "--infer finds lemmas only for safety claims; omit it to prove liveness");
         }

@@ -1,6 +1,7 @@
 package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.invariants.internal.prove.ContractsSection;
+import dev.ironwright.invariants.internal.prove.LivenessSection;
 import dev.ironwright.invariants.internal.prove.ProofCaveats;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.prove.ProvedSection;
@@ -47,11 +48,15 @@ record TerminalProofReport(ProofDocument document) {
         var proof = document.proofReport();
         var out = new DocumentBuilder();
         var omitted = new ArrayList<String>();
+        boolean hasLivenessLemmas = new LivenessSection(proof.findings()).hasLemmas();
         if (proof.isProved()
                 && document.inference().isEmpty()
-                && proof.findings().livenessProofs().isEmpty()) {
+                && (proof.findings().livenessProofs().isEmpty() || hasLivenessLemmas)) {
             new ProvedSection(proof, document.loadedModel().sources()).addBriefly(out);
-            omitted.addAll(List.of("all claims", "the trusted parts"));
+            omitted.addAll(
+                    List.of(
+                            hasLivenessLemmas ? "all claims, their arguments" : "all claims",
+                            "the trusted parts"));
         } else {
             full.body().forEach(out::add);
         }

@@ -200,7 +200,9 @@ public final class GenerateCommand implements Command {
                 ProofRequest.DEFAULT
                         .withLiveness(
                                 options.hasOption("--liveness")
-                                        && !ProofAttempt.livenessClaimNames(model.model())
+                                        && !ProofAttempt.livenessClaimNames(
+                                                        ProofAttempt.withProofOnlyClaims(model)
+                                                                .model())
                                                 .isEmpty())
                         .withFixedBounds(modelChoice.boundSettings())
                         .withKeptMaximums(options.allValues("--keep-maximum"));

@@ -6,10 +6,25 @@ import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.loader.Sources;
 
+import java.util.Collection;
 import java.util.List;
 
 /// Reports the failures of a proof one by one, so that each can be shown with its claim.
 public record OpenClaims(ProofFindings findings, Sources sources) {
+
+    /// Returns a few words on the open obligations of one claim.
+    public static String summaryOf(Collection<ProofFindings.Failure> failures) {
+        if (failures.stream().allMatch(it -> it.obligation().isImplication())) {
+            return "not implied by its lemmas";
+        }
+        var actions =
+                failures.stream()
+                        .map(it -> it.obligation().actionName().orElse("setup"))
+                        .distinct()
+                        .toList();
+        boolean areConfirmed = failures.stream().allMatch(ProofFindings.Failure::breaksClaim);
+        return (areConfirmed ? "broken by " : "open for ") + String.join(", ", actions);
+    }
 
     /// Reports an open obligation with its counterexample, or else with the solver's result.
     public ReportDocument reportOf(ProofFindings.Failure failure) {
@@ -28,9 +43,9 @@ public record OpenClaims(ProofFindings findings, Sources sources) {
         return out.build();
     }
 
-    public ReportDocument livenessReport() {
+    public ReportDocument reportOf(ProofFindings.LivenessFailure failure) {
         var out = new DocumentBuilder();
-        new LivenessSection(findings).addFailure(out);
+        LivenessSection.addFailure(failure, out);
         return out.build();
     }
 }

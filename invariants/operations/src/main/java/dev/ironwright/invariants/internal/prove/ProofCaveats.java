@@ -33,10 +33,13 @@ public record ProofCaveats(
 
     /// Omits mere lemmas, which often state that a combination of packets does not exist.
     private static List<String> vacuousClaimsOf(ProofReport report, Report check) {
+        var candidates =
+                new LivenessSection(report.findings()).hasLemmas()
+                        ? report.findings().requestedClaims()
+                        : report.provedClaims();
         var provedClaims =
                 Values.filter(
-                        check.instance().model().claims(),
-                        it -> report.provedClaims().contains(it.name()));
+                        check.instance().model().claims(), it -> candidates.contains(it.name()));
         var mainClaims =
                 Values.filter(
                         provedClaims,

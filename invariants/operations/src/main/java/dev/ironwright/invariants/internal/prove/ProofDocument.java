@@ -127,7 +127,7 @@ public record ProofDocument(
             }
             case ProofOutcome.Undecided undecided -> {
                 obligations.addCounterexamples();
-                new LivenessSection(proofReport.findings()).addFailure(failuresOut);
+                new LivenessSection(proofReport.findings()).addFailures(failuresOut);
                 new UndecidedSection(proofReport, undecided).addTo(out, !showsFailures);
                 addDroppedLemmas(out);
             }
@@ -175,8 +175,8 @@ public record ProofDocument(
                     warnings.addAll(CheckWarnings.includingExpected(check));
                     for (var name : proofReport.provedClaims()) {
                         if (check.instance().model().claim(name).isEmpty()
-                                && !ProofAttempt.livenessClaimNames(loadedModel.model())
-                                        .contains(name)) {
+                                && proofReport.findings().livenessProofs().stream()
+                                        .noneMatch(it -> it.claim().equals(name))) {
                             warnings.add(
                                     new CheckWarnings.Warning(
                                             CheckWarnings.Kind.NEVER_ASKED,
@@ -283,8 +283,7 @@ public record ProofDocument(
                             "the obligations of %s hold, with %s assumed. This is not a proof; run prove without --assume-lemmas for one."
                                             .formatted(
                                                     TextFormat.joinWithAnd(claimNames),
-                                                    formatCount(
-                                                            assumedNames.size(), "other invariant"))
+                                                    formatCount(assumedNames.size(), "other claim"))
                                     + ProofCaveats.of(proofReport).sentences());
             case ProofOutcome.NotInductive(var _, var instance, var _, var _) ->
                     Sentence.bad(

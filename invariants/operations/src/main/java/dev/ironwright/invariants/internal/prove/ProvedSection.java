@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 
 import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.prover.liveness.LivenessResult;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
@@ -70,9 +71,12 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
     public void addBriefly(DocumentBuilder out) {
         addTheorem(out);
         var theorem = Values.map(proofReport.findings().theorem(), ClaimType::name);
+        var liveness =
+                Values.map(proofReport.findings().livenessProofs(), LivenessResult.Proved::claim);
         var others =
                 Values.filter(
-                        proofReport.findings().requestedClaims(), it -> !theorem.contains(it));
+                        proofReport.findings().requestedClaims(),
+                        it -> !theorem.contains(it) && !liveness.contains(it));
         if (!others.isEmpty()) {
             out.addHeading("Proved claims");
             out.addItems(
@@ -84,6 +88,7 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
                                             + ContractsSection.qualifier(
                                                     proofReport.testedContractsOf(it).size())));
         }
+        new LivenessSection(proofReport.findings()).addOutline(proofReport, sources, out);
         contracts().addTo(out, true);
         out.addHeading("Assumptions");
         if (proofReport.parameters().size() > MAX_LISTED_ITEMS) {
@@ -102,7 +107,7 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
         addTheorem(out);
         addClaims("Proved claims", out);
         contracts().addTo(out, false);
-        new LivenessSection(proofReport.findings()).addArguments(out);
+        new LivenessSection(proofReport.findings()).addArguments(proofReport, out);
         if (!proofReport.generatedInvariants().isEmpty()) {
             out.addHeading("Generated invariants, also proved");
             out.addItems("", proofReport.generatedInvariants());

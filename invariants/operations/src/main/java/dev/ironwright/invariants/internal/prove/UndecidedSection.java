@@ -5,6 +5,7 @@ import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
 
@@ -38,15 +39,24 @@ record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecide
         }
     }
 
+    private String furtherOpenClaims() {
+        var open =
+                Values.map(
+                        proofReport.findings().livenessFailures(),
+                        ProofFindings.LivenessFailure::claim);
+        return open.size() < 2 ? "" : ", nor " + TextFormat.joinWithAnd(Values.tail(open));
+    }
+
     String describe() {
         return switch (undecided.cause()) {
             case SOLVER ->
-                    "the solver could not prove %s. %s"
+                    "the solver could not prove %s%s. %s"
                             .formatted(
                                     undecided
                                             .obligation()
                                             .map(it -> "that " + it.description())
                                             .orElse("the claims"),
+                                    furtherOpenClaims(),
                                     proofReport
                                             .findings()
                                             .livenessFailure()
