@@ -21,7 +21,6 @@ import java.util.Set;
 /// @param currentViewSuspectors the replicas known to suspect the view
 /// @param requestsReceivedThisEpoch unexecuted requests received in this epoch
 /// @param requestsReceivedPrevEpochs unexecuted requests received earlier
-@Opaque
 public record Election(
         Ballot currentView,
         Set<Integer> currentViewSuspectors,
@@ -113,6 +112,7 @@ public record Election(
     }
 
     /// Returns whether a request is already pending or the pending ones leave room for it.
+    @Opaque
     boolean hasRoomFor(Request request, Parameters parameters) {
         long limit = parameters.maxQueueBytes();
         long count = (long) requestsReceivedThisEpoch.size() + requestsReceivedPrevEpochs.size();
@@ -125,11 +125,16 @@ public record Election(
 
     /// Drops the pending requests that a transferred state has already executed.
     Election reflectTransferredState(Executor executor) {
+        return reflectExecutedRequestBatch(executedBy(executor));
+    }
+
+    @Opaque
+    private RequestBatch executedBy(Executor executor) {
         var executedRequests =
                 filter(
                         pendingRequests(),
                         each -> executor.cachedReply(each.client(), each.seqno()).isPresent());
-        return reflectExecutedRequestBatch(new RequestBatch(executedRequests));
+        return new RequestBatch(executedRequests);
     }
 
     Election reflectReceivedRequest(Request request, Parameters parameters) {
@@ -142,9 +147,7 @@ public record Election(
         if (requestsReceivedThisEpoch.isEmpty() && requestsReceivedPrevEpochs.isEmpty()) {
             return this;
         }
-        var executedSeqnos = new HashMap<HostId, Long>();
-        batch.requests()
-                .forEach(each -> executedSeqnos.merge(each.client(), each.seqno(), Math::max));
+        var executedSeqnos = lastSeqnosIn(batch);
         return with(
                         Election::requestsReceivedThisEpoch,
                         withoutExecuted(requestsReceivedThisEpoch, executedSeqnos))
@@ -153,9 +156,16 @@ public record Election(
                         withoutExecuted(requestsReceivedPrevEpochs, executedSeqnos));
     }
 
+    @Opaque
+    private static Map<HostId, Long> lastSeqnosIn(RequestBatch batch) {
+        var seqnos = new HashMap<HostId, Long>();
+        batch.requests().forEach(each -> seqnos.merge(each.client(), each.seqno(), Math::max));
+        return seqnos;
+    }
+
     /// Drops executed requests. `executedSeqnos` holds each client's last executed sequence number.
-    private static List<Request> withoutExecuted(
-            List<Request> requests, Map<HostId, Long> executedSeqnos) {
+    @Opaque
+    static List<Request> withoutExecuted(List<Request> requests, Map<HostId, Long> executedSeqnos) {
         return filter(
                 requests, each -> each.seqno() > executedSeqnos.getOrDefault(each.client(), -1L));
     }

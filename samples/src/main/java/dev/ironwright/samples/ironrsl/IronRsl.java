@@ -150,6 +150,11 @@ public final class IronRsl
             return LongStream.range(0, parameters.maxIntegerVal()).boxed().toList();
         }
 
+        /// Returns the slot numbers and the end of the last slot, for the liveness proof.
+        List<Long> positions() {
+            return LongStream.rangeClosed(0, parameters.maxIntegerVal()).boxed().toList();
+        }
+
         /// Returns the possible clock readings for the heartbeat timer.
         List<Long> heartbeatTimes() {
             return heartbeatClocks.isEmpty() ? clocks : heartbeatClocks;

@@ -80,7 +80,7 @@ public record Proposer(
     }
 
     @Opaque
-    private Map<HostId, Long> unansweredSeqnos(Application.State app, RequestBatch executedBatch) {
+    Map<HostId, Long> unansweredSeqnos(Application.State app, RequestBatch executedBatch) {
         var remaining = Persistent.copyOf(highestSeqnoRequestedByClientThisView);
         for (var request : executedBatch.requests()) {
             var client = request.client();

@@ -66,6 +66,8 @@ public final class MultiPaxos
                 .hosts(Acceptor.class, bounds.acceptors(), _ -> Outcome.to(Acceptor.INITIAL))
                 .hosts(Learner.class, 1, _ -> Outcome.to(Learner.INITIAL))
                 .over(Network.UNORDERED_DUPLICATING)
+                .weaklyFair(TakeOver.class, Propose.class, Learn.class)
+                .fairDelivery()
                 .symmetric(Acceptor.class);
     }
 

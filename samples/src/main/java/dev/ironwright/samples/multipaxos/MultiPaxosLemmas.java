@@ -69,7 +69,7 @@ interface MultiPaxosLemmas {
         return votes.voteAt(vote.slot()).stream().anyMatch(it -> it.ballot() >= vote.ballot());
     }
 
-    private static boolean ownsBallot(HostId leader, int ballot, Bounds bounds) {
+    static boolean ownsBallot(HostId leader, int ballot, Bounds bounds) {
         return Math.floorMod(ballot - 1, bounds.leaders()) == leader.index();
     }
 

@@ -1,0 +1,215 @@
+package dev.ironwright.samples.ironrsl;
+
+import dev.ironwright.protocols.*;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
+/// What the liveness proof needs of the opaque parts of a replica: they lose no request and no reply.
+@ProofOnly
+interface LivenessContracts {
+
+    /// Returns true if each reply that a state stores is under its own client.
+    @Opaque
+    static boolean hasValidTable(Application.State state) {
+        for (var it = state; ; ) {
+            if (it instanceof Application.Once once
+                    && isValid(once.latest())
+                    && isValid(once.earlier())) {
+                it = once.app();
+            } else if (it instanceof Application.Sessions sessions && isValid(sessions.replies())) {
+                it = sessions.app();
+            } else {
+                return !(it instanceof Application.Once || it instanceof Application.Sessions);
+            }
+        }
+    }
+
+    private static boolean isValid(Map<HostId, Reply> table) {
+        return table.entrySet().stream().allMatch(it -> it.getValue().client().equals(it.getKey()));
+    }
+
+    private static List<?> statesAndBatches(
+            BiFunction<Application.State, RequestBatch, ?> contract) {
+        return ExampleMachines.withEachRequest((step, request) ->
+                contract.apply(
+                        step.machine().stateAt(step.position()),
+                        new RequestBatch(List.of(request, step.request()))));
+    }
+
+    /// The initial application state has a valid table.
+    record TableStartsValid(Parameters parameters) implements Contract {
+        @Override
+        public boolean holds() {
+            return hasValidTable(parameters.initialState());
+        }
+    }
+
+    /// Executing a batch keeps the table valid.
+    record BatchKeepsTableValid(Application.State app, RequestBatch batch) implements Contract {
+        @Override
+        public boolean requires() {
+            return hasValidTable(app);
+        }
+
+        @Override
+        public boolean holds() {
+            return hasValidTable(Executor.applyBatch(app, batch).state());
+        }
+
+        static List<?> examples() {
+            return statesAndBatches(BatchKeepsTableValid::new);
+        }
+    }
+
+    /// Each request of a batch gets a reply, or that to a later request of its client.
+    record BatchIsAnswered(Application.State app, RequestBatch batch) implements Contract {
+        @Override
+        public boolean requires() {
+            return hasValidTable(app);
+        }
+
+        @Override
+        public boolean holds() {
+            var replies = Executor.applyBatch(app, batch).replies();
+            return batch.requests().stream()
+                    .allMatch(request ->
+                            replies.stream()
+                                    .anyMatch(it ->
+                                            it.client().equals(request.client())
+                                                    && it.seqno() >= request.seqno()));
+        }
+
+        static List<?> examples() {
+            return statesAndBatches(BatchIsAnswered::new);
+        }
+    }
+
+    /// A look-up in a valid table finds only a reply to the same client.
+    record NewestReplyIsTheClients(Application.State app, HostId client) implements Contract {
+        @Override
+        public boolean requires() {
+            return hasValidTable(app);
+        }
+
+        @Override
+        public boolean holds() {
+            return app.newestReply(client).stream().allMatch(it -> it.client().equals(client));
+        }
+
+        static List<?> examples() {
+            return statesAndBatches((app, batch) ->
+                    new NewestReplyIsTheClients(app, batch.requests().getFirst().client()));
+        }
+    }
+
+    /// A cache returns no reply to an earlier request.
+    record CachedReplyIsRecent(ReplyCache cache, HostId client, long seqno) implements Contract {
+        @Override
+        public boolean holds() {
+            return cache.cachedReply(client, seqno).stream().allMatch(it -> it.seqno() >= seqno);
+        }
+    }
+
+    /// A retry gets the stored reply, or one with its own client and number.
+    record RetryIsAnswered(Application.State app, Request retry, Reply stored) implements Contract {
+        @Override
+        public boolean holds() {
+            var reply = app.replyToRetry(retry, stored);
+            return reply.equals(stored)
+                    || reply.client().equals(retry.client()) && reply.seqno() == retry.seqno();
+        }
+
+        static List<?> examples() {
+            return ExampleMachines.withEachRequest((step, retry) ->
+                    new RetryIsAnswered(
+                            step.machine().stateAt(step.position()),
+                            retry,
+                            step.machine().replyAt(step.position()).discarded()));
+        }
+    }
+
+    /// An execution has at least one possible cache.
+    record SomeCacheIsPossible(Parameters parameters, ReplyCache old, List<Reply> replies)
+            implements Contract {
+        @Override
+        public boolean holds() {
+            return !parameters.possibleReplyCaches(old, replies).isEmpty();
+        }
+    }
+
+    /// Limiting the size of a batch keeps a prefix, with at least one request.
+    record ByteLimitKeepsAPrefix(RequestBatch batch, long maxBytes) implements Contract {
+        @Override
+        public boolean holds() {
+            var all = batch.requests();
+            var kept = batch.limitToBytes(maxBytes).requests();
+            return kept.size() <= all.size()
+                    && (all.isEmpty() || !kept.isEmpty())
+                    && IntStream.range(0, kept.size())
+                            .allMatch(i -> kept.get(i).equals(all.get(i)));
+        }
+    }
+
+    /// At least n checkpoints reach the nth highest, and fewer exceed it.
+    record CheckpointIsNthHighest(Acceptor acceptor, int n) implements Contract {
+        @Override
+        public boolean requires() {
+            return 1 <= n && n <= acceptor.lastCheckpointedOperation().size();
+        }
+
+        @Override
+        public boolean holds() {
+            long nth = acceptor.nthHighestCheckpoint(n);
+            var points = acceptor.lastCheckpointedOperation();
+            var hosts = HostId.all(Replica.class, points.size());
+            return points.contains(nth)
+                    && hosts.stream().filter(it -> points.get(it.index()) >= nth).count() >= n
+                    && hosts.stream().filter(it -> points.get(it.index()) > nth).count() < n;
+        }
+    }
+
+    /// A log has room for a slot unless it has a vote for an earlier one.
+    record EmptyLogHasRoom(Acceptor acceptor, RequestBatch batch, long opn, Parameters parameters)
+            implements Contract {
+        @Override
+        public boolean requires() {
+            return parameters.maxLogBytes() >= 0 && parameters.maxLogLength() > 0;
+        }
+
+        @Override
+        public boolean holds() {
+            return acceptor.hasRoomFor(batch, opn, parameters)
+                    || acceptor.votes().keySet().stream().anyMatch(it -> it < opn);
+        }
+    }
+
+    /// There is room for a request unless there is a limit, and another request is pending.
+    record EmptyQueueHasRoom(Election election, Request request, Parameters parameters)
+            implements Contract {
+        @Override
+        public boolean requires() {
+            return parameters.maxQueueBytes() >= 0;
+        }
+
+        @Override
+        public boolean holds() {
+            return election.hasRoomFor(request, parameters)
+                    || parameters.maxQueueBytes() != 0 && !election.pendingRequests().isEmpty();
+        }
+    }
+
+    /// Pruning the sequence numbers of a leader only removes entries.
+    record PruningAddsNoSeqno(Proposer proposer, Application.State app, RequestBatch batch)
+            implements Contract {
+        @Override
+        public boolean holds() {
+            var old = proposer.highestSeqnoRequestedByClientThisView();
+            var kept = proposer.unansweredSeqnos(app, batch);
+            return kept.keySet().stream()
+                    .allMatch(it -> old.containsKey(it) && old.get(it).equals(kept.get(it)));
+        }
+    }
+}

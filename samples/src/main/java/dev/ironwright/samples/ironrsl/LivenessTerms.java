@@ -1,0 +1,180 @@
+package dev.ironwright.samples.ironrsl;
+
+import dev.ironwright.protocols.*;
+import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
+import dev.ironwright.samples.ironrsl.Proposer.Phase;
+import dev.ironwright.samples.ironrsl.RslMessage.*;
+
+import java.util.List;
+
+/// The terms of the liveness proof. Its unknowns are a view, the live replicas, a client and a
+/// sequence number. The proof covers all of their values, and `liveness` uses those below.
+@ProofOnly
+interface LivenessTerms {
+
+    @Opaque(arbitrary = true)
+    static Ballot view() {
+        return new Ballot(1, 0);
+    }
+
+    @Opaque(arbitrary = true)
+    static boolean isLiveIndex(int replica) {
+        return replica != 2;
+    }
+
+    @Opaque(arbitrary = true)
+    static int clientIndex() {
+        return 0;
+    }
+
+    @Opaque(arbitrary = true)
+    static long seqno() {
+        return 1;
+    }
+
+    static HostId theClient() {
+        return HostId.of(Client.class, clientIndex());
+    }
+
+    static boolean isLive(HostId replica) {
+        return isLiveIndex(replica.index());
+    }
+
+    static boolean isLive(At<Replica> replica) {
+        return isLive(replica.id());
+    }
+
+    static boolean quorumIsLive(Bounds bounds) {
+        return HostId.all(Replica.class, bounds.replicas()).stream()
+                        .filter(it -> isLive(it))
+                        .count()
+                >= bounds.quorum();
+    }
+
+    static boolean leads(At<Replica> replica) {
+        return replica.id().index() == view().proposerId();
+    }
+
+    static Ballot viewOf(At<Replica> replica) {
+        return replica.state().election().currentView();
+    }
+
+    static boolean hasLeft(At<Replica> replica) {
+        return view().isBefore(viewOf(replica));
+    }
+
+    static boolean someHasLeft(Hosts<Replica> replicas) {
+        return replicas.stream().anyMatch(it -> hasLeft(it));
+    }
+
+    static Proposer proposer(At<Replica> replica) {
+        return replica.state().proposer();
+    }
+
+    static boolean hasStarted(At<Replica> leader) {
+        return proposer(leader).maxBallotISent1a().equals(view());
+    }
+
+    static boolean isInPhase2(At<Replica> leader) {
+        return hasStarted(leader) && proposer(leader).currentState() == Phase.PHASE_2;
+    }
+
+    static boolean hasPromiseOf(At<Replica> leader, At<Replica> replica) {
+        return isInPhase2(leader)
+                || hasStarted(leader)
+                        && proposer(leader).received1bPackets().containsKey(replica.id());
+    }
+
+    static long nextSlot(At<Replica> leader) {
+        return proposer(leader).nextOperationNumberToPropose();
+    }
+
+    static long executed(At<Replica> replica) {
+        return replica.state().executor().opsComplete();
+    }
+
+    static long logStart(At<Replica> replica) {
+        return replica.state().acceptor().logTruncationPoint();
+    }
+
+    static long checkpoint(At<Replica> leader, At<Replica> replica) {
+        return leader.state().acceptor().lastCheckpointedOperation().get(replica.id().index());
+    }
+
+    static long max(Bounds bounds) {
+        return bounds.parameters().maxIntegerVal();
+    }
+
+    static boolean isUsable(long opn, Bounds bounds) {
+        return opn < max(bounds) && opn < bounds.slots();
+    }
+
+    static boolean hasDecided(At<Replica> replica, long opn) {
+        return !replica.state().executor().isUndecided(opn);
+    }
+
+    static boolean goes(Packet<?> it, At<Replica> source, At<Replica> destination) {
+        return it.source().equals(source.id()) && it.destination().equals(destination.id());
+    }
+
+    static boolean isVote(Packet<Message2b> it, At<Replica> voter, At<Replica> learner, long opn) {
+        return goes(it, voter, learner)
+                && it.message().bal().equals(view())
+                && it.message().opn() == opn;
+    }
+
+    static boolean isRequestTo(Packet<MessageRequest> it, HostId replica, Bounds bounds) {
+        return it.source().equals(theClient())
+                && it.destination().equals(replica)
+                && it.message().seqno() == seqno()
+                && it.message().request().length() <= bounds.parameters().maxRequestSize();
+    }
+
+    /// A later request of the same client supersedes the request.
+    static boolean isWanted(Request request) {
+        return request.client().equals(theClient()) && request.seqno() >= seqno();
+    }
+
+    static boolean hasWanted(List<Request> requests) {
+        return requests.stream().anyMatch(it -> isWanted(it));
+    }
+
+    static boolean isProposed(Packets<Message2a> proposals) {
+        return proposals
+                .messages()
+                .anyMatch(it -> it.bal().equals(view()) && hasWanted(it.val().requests()));
+    }
+
+    static boolean isAnswer(Packet<MessageReply> it) {
+        return it.destination().equals(theClient()) && it.message().seqno() >= seqno();
+    }
+
+    static boolean isReplied(Packets<MessageReply> replies) {
+        return replies.stream().anyMatch(it -> isAnswer(it));
+    }
+
+    static boolean hasAnswer(At<Client> client) {
+        return client.state().answered().stream().anyMatch(it -> it >= seqno());
+    }
+
+    static boolean knowsSuspicion(At<Replica> replica, At<Replica> suspector) {
+        return hasLeft(replica)
+                || viewOf(replica).equals(view())
+                        && replica.state()
+                                .election()
+                                .currentViewSuspectors()
+                                .contains(suspector.id().index());
+    }
+
+    static boolean mayTimeOut(At<Replica> replica) {
+        return view().isAtMost(viewOf(replica))
+                && (!replica.state().isBehindTheLog()
+                        || !replica.state().election().currentViewSuspectors().isEmpty());
+    }
+
+    static boolean isSuspicion(Packet<Heartbeat> it, At<Replica> source, At<Replica> destination) {
+        var bal = it.message().bal();
+        return goes(it, source, destination)
+                && (view().isBefore(bal) || bal.equals(view()) && it.message().suspicious());
+    }
+}

@@ -1,0 +1,224 @@
+package dev.ironwright.samples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.liveness.AssumptionWitness;
+import dev.ironwright.invariants.liveness.LivenessChecker;
+import dev.ironwright.invariants.prover.ProofFindings;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.prover.Prover;
+import dev.ironwright.invariants.prover.liveness.LivenessResult;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.model.ClaimType;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Proves that Multi-Paxos decides and that IronRSL answers its clients, and seeds bugs that stop them.
+class ComposedLivenessProofsTest {
+    private static final List<String> IN_A_STABLE_VIEW =
+            List.of(
+                    "Phase1Ends",
+                    "ProposalIsExecuted",
+                    "ClientGetsReply",
+                    "QueuedRequestIsAnswered");
+    private static final List<String> IN_ANY_VIEW =
+            List.of("SuspectedViewIsReplaced", "SilentViewIsReplaced");
+    private static final ProofRequest ONE_LEMMA =
+            ProofRequest.DEFAULT
+                    .withCounterexampleSearch(false)
+                    .withAssumedLemmas(true)
+                    .withFixedBounds(Map.of("scheduler", "free"));
+
+    private static ProofReport prove(Loaded model, ProofRequest request) {
+        return Prover.prove(model, request, new Control(), _ -> {});
+    }
+
+    private static LivenessResult.Proved argumentOf(ProofReport report, String claim) {
+        return Values.filter(report.findings().livenessProofs(), it -> it.claim().equals(claim))
+                .getFirst();
+    }
+
+    private static void assertMultiPaxosDecides(int seed) {
+        var request =
+                ProofRequest.DEFAULT.withProperties(List.of("StableLeaderDecides")).withSeed(seed);
+        var report = prove(Loader.load("multi-paxos"), request);
+
+        assertEquals(new ProofOutcome.Proved(), report.outcome());
+        var argument = argumentOf(report, "StableLeaderDecides");
+        assertEquals(
+                List.of("LeaderIsStable", "LiveMajority"),
+                Values.map(argument.assumptions(), ClaimType::name));
+        assertTrue(
+                argument.caveats().stream().allMatch(it -> it.contains("`lastSlot`")),
+                argument::toString);
+    }
+
+    @Tag("integration")
+    @Test
+    void multiPaxosDecidesUnderAStableLeader() {
+        assertMultiPaxosDecides(0);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void multiPaxosDecidesWithOtherSolverSeeds(int seed) {
+        assertMultiPaxosDecides(seed);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void ironRslAnswersItsClients(int seed) {
+        var theorems = Values.concat(IN_A_STABLE_VIEW, IN_ANY_VIEW);
+        var report =
+                prove(
+                        Loader.load("iron-rsl"),
+                        ProofRequest.DEFAULT.withProperties(theorems).withSeed(seed));
+
+        assertEquals(
+                "proved-assuming-contracts", report.outcome().label(), report.outcome()::toString);
+        assertEquals(
+                Map.of("scheduler", "free", "fair", "true", "joinsSuspicion", "true"),
+                report.findings().fixedBounds());
+        for (var theorem : theorems) {
+            var argument = argumentOf(report, theorem);
+            boolean isStable = IN_A_STABLE_VIEW.contains(theorem);
+            assertEquals(
+                    isStable,
+                    Values.map(argument.assumptions(), ClaimType::name).contains("StableView"));
+            // With fair view timeouts, a stable view would imply a reply whatever the leader does.
+            assertFalse(
+                    isStable
+                            && argument.fairness()
+                                    .contains("weak fairness of CheckForViewTimeout"));
+            assertTrue(
+                    argument.caveats().stream().allMatch(it -> it.contains("`maxIntegerVal`")),
+                    argument::toString);
+        }
+        assertEquals(1, argumentOf(report, "ClientGetsReply").caveats().size());
+    }
+
+    /// The columns are the lemma that stays open, a text and its replacement.
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            textBlock =
+                    """
+                    SlotIsDecided ~ votes < c.quorum() ~ votes <= c.quorum()
+                    SlotIsDecided ~ votes < c.quorum() ~ $0 + (c.replicas().size() > 50 ? 1 : 0)
+                    LeaderStaysInPhase2 ~ received1bPackets.size() >= c.quorum() ~ received1bPackets.size() > c.quorum()
+                    AcceptorVotes ~ maxBal().isAtMost(proposal.bal())) { ~ maxBal().isBefore(proposal.bal())) {
+                    StateIsRequested ~ point <= self.executor().opsComplete() ~ $0 + 1
+                    StateIsSupplied ~ opsComplete() < request.opn() ~ opsComplete() <= request.opn()
+                    LogIsTruncated ~ nthHighestCheckpoint(c.quorum()) ~ nthHighestCheckpoint(c.replicas().size())
+                    BatchTimerStarts ~ return !requestQueue.isEmpty() && incompleteBatchTimer.isEmpty(); ~ return false;
+                    QueuedRequestIsAnswered ~ append(requestQueue, request) ~ dev.ironwright.protocols.Values.prepend(request, requestQueue)
+                    NotedRequestIsKept ~ skip(batch.requests().size() ~ $0 + 1
+                    ExecutionReplies ~ replySends.add( ~ if (reply.seqno() != 1000) $0
+                    SuspicionIsSent ~ election().currentViewSuspectors().contains(myIndex) ~ false
+                    ViewIsLeft ~ currentViewSuspectors().size() < c.quorum() ~ currentViewSuspectors().size() <= c.quorum()
+                    RequestIsOverdue ~ ::requestsReceivedPrevEpochs, requestsReceivedThisEpoch) ~ ::requestsReceivedPrevEpochs, List.of())
+                    LeaderStaysInPhase2 ~ isLive(it)).count() >= bounds.quorum() ~ $0 - 1
+                    LeaderStarts ~ leads(it) && isLive(it) ~ leads(it)
+                    AcceptorVotes ~ return !someHasLeft(replicas) ~ return true
+                    """)
+    void bugOrWeakerAssumptionLeavesItsLemmaOpen(String lemma, String text, String replacement) {
+        assertOpen(EditedSamples.load("iron-rsl", text, replacement), ONE_LEMMA, lemma);
+    }
+
+    @Tag("long")
+    @Test
+    void replicaThatWaitsForATransferNeverSuspects() {
+        assertOpen(Loader.load("iron-rsl:waits-for-transfer"), ONE_LEMMA, "RequestIsOverdue");
+        var olderServers =
+                ONE_LEMMA.withFixedBounds(Map.of("scheduler", "free", "joinsSuspicion", "false"));
+        assertOpen(Loader.load("iron-rsl"), olderServers, "RequestIsOverdue");
+    }
+
+    private static void assertOpen(Loaded model, ProofRequest request, String lemma) {
+        var outcome = prove(model, request.withProperties(List.of(lemma))).outcome();
+        var obligation =
+                assertInstanceOf(ProofOutcome.Undecided.class, outcome, outcome::toString)
+                        .obligation();
+        assertEquals(Optional.of(lemma), obligation.orElseThrow().claimName());
+    }
+
+    /// Shows that those lemmas are open only because of the bugs.
+    @Tag("long")
+    @Test
+    void sameLemmasHoldWithoutTheBugs() {
+        var lemmas =
+                """
+                SlotIsDecided LeaderStaysInPhase2 AcceptorVotes StateIsRequested StateIsSupplied LogIsTruncated
+                BatchTimerStarts QueuedRequestIsAnswered NotedRequestIsKept ExecutionReplies SuspicionIsSent
+                ViewIsLeft RequestIsOverdue LeaderStarts
+                """;
+        var report =
+                prove(
+                        Loader.load("iron-rsl"),
+                        ONE_LEMMA.withProperties(List.of(lemmas.split("\\s+"))));
+
+        assertEquals(
+                List.of(),
+                Values.map(
+                        report.findings().livenessFailures(),
+                        ProofFindings.LivenessFailure::claim));
+        assertInstanceOf(
+                ProofOutcome.Conditional.class, report.outcome(), report.outcome()::toString);
+    }
+
+    @Tag("integration")
+    @Test
+    void someExecutionOfMultiPaxosHasAStableLeader() {
+        assertWitnessed("multi-paxos", Map.of("lastSlot", "1"), List.of("StableLeaderDecides"));
+    }
+
+    @Tag("long")
+    @Test
+    void someExecutionOfIronRslSatisfiesTheAssumptionsOfEachTheorem() {
+        var settings =
+                new HashMap<>(Map.of("fair", "true", "clientsListen", "true", "stopped", "2"));
+        List.of("contacts", "acceptors", "learners", "heartbeats")
+                .forEach(it -> settings.put(it, "0,1"));
+        assertWitnessed("iron-rsl", settings, IN_A_STABLE_VIEW);
+
+        settings.putAll(Map.of("timeouts", "0,1", "viewChanges", "1", "slots", "0"));
+        assertWitnessed("iron-rsl", settings, IN_ANY_VIEW);
+    }
+
+    private static void assertWitnessed(
+            String sample, Map<String, String> settings, List<String> claims) {
+        var model = Prover.modelWithProofOnlyClaims(Loader.load(sample));
+        var instance = model.within(settings, Optional.empty()).claiming(claims);
+
+        var search = LivenessChecker.check(instance, Plan.DEFAULT, new Control(), _ -> {});
+
+        assertInstanceOf(Verdict.Holds.class, search.report().verdict());
+        assertEquals(claims.size(), search.claimResults().size());
+        search.claimResults()
+                .forEach(it ->
+                        assertEquals(
+                                AssumptionWitness.FOUND, it.assumptionWitness(), it::toString));
+    }
+}
