@@ -74,6 +74,32 @@ class ProofsPageTest {
                 withLemma.replace("LeadsTo {", "LeadsTo {" + blocks.get(2)), 0, argument);
     }
 
+    @Tag("integration")
+    @Test
+    void multiPaxosExampleIsTheSampleAndItsOutline() throws IOException {
+        var page = Files.readString(Path.of("../docs/liveness-proofs.md"));
+        var section =
+                page.substring(
+                        page.indexOf("## Multi-Paxos"), page.indexOf("## When a proof fails"));
+        var sample =
+                Files.readString(
+                        Path.of(
+                                "../samples/src/main/java/dev/ironwright/samples/multipaxos/StableLeader.java"));
+        var blocks = JAVA_BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
+        assertEquals(5, blocks.size());
+        for (var block : blocks) {
+            assertTrue(
+                    sample.replaceAll("@Override|\\s", "").contains(block.replaceAll("\\s", "")),
+                    block);
+        }
+
+        var run = Run.of("prove", "multi-paxos", "--property", "StableLeaderDecides");
+
+        assertEquals(0, run.exit(), run.out() + run.err());
+        var outline = section.substring(section.indexOf("Liveness theorem")).split("```", 2)[0];
+        assertTrue(collapseSpaces(run.out()).contains(collapseSpaces(outline)), run.out());
+    }
+
     private void assertLivenessProof(String source, int exit, String text) throws IOException {
         var file = Files.writeString(folder.resolve("Ring.java"), source);
         var run = Run.of("prove", file.toString(), "--liveness");
