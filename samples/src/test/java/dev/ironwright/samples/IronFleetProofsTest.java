@@ -54,7 +54,7 @@ class IronFleetProofsTest {
                 assertProved(
                         "iron-rsl",
                         ProofRequest.DEFAULT.withSeed(seed),
-                        15,
+                        13,
                         "RepliesComeFromOneMachine ExecutedRequestsWereSent VotedBatchIsAllowed"
                                 + " RequestsExecuteAtMostOnce MachineIsSequential");
         assertTrue(

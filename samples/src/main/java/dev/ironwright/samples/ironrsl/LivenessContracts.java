@@ -153,6 +153,19 @@ interface LivenessContracts {
         }
     }
 
+    /// Bounding a list of requests keeps at least one.
+    record BoundKeepsARequest(Parameters parameters, List<Request> requests) implements Contract {
+        @Override
+        public boolean requires() {
+            return parameters.maxIntegerVal() > 0;
+        }
+
+        @Override
+        public boolean holds() {
+            return requests.isEmpty() || !parameters.boundRequestSequence(requests).isEmpty();
+        }
+    }
+
     /// At least n checkpoints reach the nth highest, and fewer exceed it.
     record CheckpointIsNthHighest(Acceptor acceptor, int n) implements Contract {
         @Override

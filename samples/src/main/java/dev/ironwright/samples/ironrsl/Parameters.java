@@ -100,6 +100,7 @@ public record Parameters(
     }
 
     /// IronFleet's BoundRequestSequence.
+    @Opaque
     List<Request> boundRequestSequence(List<Request> requestsReceived) {
         return requestsReceived.size() <= maxIntegerVal
                 ? requestsReceived

@@ -98,6 +98,7 @@ interface ViewProgress {
             },
             contracts = {
                 RequestKeepsItsParts.class,
+                BoundKeepsARequest.class,
                 EmptyQueueHasRoom.class,
                 NewestReplyIsTheClients.class,
                 CachedReplyIsTheClients.class,
@@ -141,6 +142,7 @@ interface ViewProgress {
                 ExecutionIsBounded.class,
                 LogsAreBounded.class
             },
+            contracts = BoundKeepsARequest.class,
             set = "joinsSuspicion=true")
     @Helpful(CheckForViewTimeout.class)
     record RequestIsOverdue(At<Replica> other, Bounds bounds) implements Settles {
@@ -178,6 +180,7 @@ interface ViewProgress {
                 ExecutionIsBounded.class,
                 LogsAreBounded.class
             },
+            contracts = BoundKeepsARequest.class,
             set = "joinsSuspicion=true")
     @Helpful(CheckForViewTimeout.class)
     record ViewIsSuspected(At<Replica> other, Bounds bounds) implements Settles {
