@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.claims.ClaimEvaluator;
 import dev.ironwright.protocols.FairOnly;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.Collections;
@@ -17,9 +18,12 @@ final class FairnessLimit {
     private final List<Part> parts;
 
     private record Part(ClaimEvaluator evaluator, FairOnly assumption) {
+        boolean runs(HostId host) {
+            return evaluator.invokeClaimMethod(assumption, "runs", () -> assumption.runs(host));
+        }
+
         boolean covers(Step.Taken step) {
-            return evaluator.invokeClaimMethod(
-                            assumption, "runs", () -> assumption.runs(step.host()))
+            return runs(step.host())
                     && evaluator.invokeClaimMethod(
                             assumption,
                             "delivers",
@@ -50,6 +54,9 @@ final class FairnessLimit {
     }
 
     boolean exempts(Step step) {
+        if (step instanceof Step.Restart(var host)) {
+            return !parts.stream().allMatch(it -> it.runs(host));
+        }
         return step instanceof Step.Taken taken && !parts.stream().allMatch(it -> it.covers(taken));
     }
 }

@@ -1,13 +1,17 @@
 package dev.ironwright.invariants.report;
 
 import dev.ironwright.protocols.Assumed;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.internal.bytecode.ModelClassIndex;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Model;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Describes the [eventual assumptions][Assumed] of liveness claims.
 public final class AssumptionText {
@@ -32,6 +36,35 @@ public final class AssumptionText {
                 .sorted(Comparator.comparing(ClaimType::name))
                 .map(assumption -> sentenceFor(assumption, claims))
                 .collect(Collectors.joining());
+    }
+
+    /// Returns a sentence on the methods that stand for any value, of which a check covers only
+    /// one, if the assumptions of these claims may call any. It is preceded by a space.
+    static String sentenceOnExamples(Model model, List<ClaimType> claims) {
+        var roots =
+                claims.stream()
+                        .flatMap(it -> it.assumptions().stream())
+                        .map(it -> it.record().getName().replace('.', '/'))
+                        .toList();
+        if (roots.isEmpty()) {
+            return "";
+        }
+        var index = new ModelClassIndex(model.type());
+        var names =
+                index.reachableFrom(roots).stream()
+                        .flatMap(it -> index.load(it.thisClass().asInternalName()).stream())
+                        .flatMap(it -> Stream.of(it.getDeclaredMethods()))
+                        .filter(it ->
+                                Stream.ofNullable(it.getAnnotation(Opaque.class))
+                                        .anyMatch(Opaque::arbitrary))
+                        .map(it -> it.getName() + "()")
+                        .distinct()
+                        .sorted()
+                        .toList();
+        return names.isEmpty()
+                ? ""
+                : " The check covers only the example given by %s."
+                        .formatted(TextFormat.joinWithAnd(names));
     }
 
     private static String sentenceFor(ClaimType assumption, List<ClaimType> claims) {

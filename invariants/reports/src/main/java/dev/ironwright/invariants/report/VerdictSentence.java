@@ -233,7 +233,9 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
     }
 
     private String assumptionsNote() {
-        return AssumptionText.sentencesFor(claimsWithAssumptions());
+        var claims = claimsWithAssumptions();
+        return AssumptionText.sentencesFor(claims)
+                + AssumptionText.sentenceOnExamples(report.instance().model(), claims);
     }
 
     private String loopNote(String claimName) {

@@ -84,8 +84,8 @@ public final class LivenessCommand implements Command {
         if (livenessClaims.isEmpty()) {
             throw CommandFailure.usageError(
                     "no liveness claim is enabled with these bounds in " + loadedModel.modelName(),
-                    "Add a LeadsTo, Eventually, AlwaysEventually, EventuallyAlways or"
-                            + " Chain claim, or enable one with --set.");
+                    "Add a LeadsTo, Eventually, AlwaysEventually, EventuallyAlways or Chain claim,"
+                        + " or enable one with --set. --lemmas includes those marked @ProofOnly.");
         }
         return loadedModel.withClaims(livenessClaims, modelChoice.networkOverride());
     }
