@@ -120,6 +120,48 @@ class LivenessAssumptionsTest {
     }
 
     @Test
+    void checkNamesTheExampleThatStandsForAnyValue() throws IOException {
+        var lemmas =
+                LEMMAS.replace(
+                        "host.index() == 0; }",
+                        "isLive(host); } @Opaque(arbitrary = true) static boolean isLive(HostId it)"
+                                + " { return true; }");
+        Files.writeString(folder.resolve("ShopLemmas.java"), lemmas);
+
+        assertContains(
+                run(0, "liveness", "--property", "WorkEnds"),
+                "The check covers only the example given by isLive().");
+    }
+
+    @Test
+    void hostThatNeedNotRunNeedNotRestart() throws IOException {
+        var faults =
+                ".faults(new Faults().crashes(Worker.class, 1, it ->"
+                        + " it)).fairRestart().weaklyFair(";
+        Files.writeString(folder.resolve("Shop.java"), MODEL.replace(".weaklyFair(", faults));
+        var lemmas =
+                LEMMAS.replace("WorkEnds(", "WorkEnds(Environment faults, ")
+                        .replace("worker.state().done()", "faults.isUp(worker.id())");
+        Files.writeString(folder.resolve("ShopLemmas.java"), lemmas);
+        assertContains(run(13, "liveness", "--property", "WorkEnds"), "WorkEnds does not hold");
+
+        Files.writeString(
+                folder.resolve("ShopLemmas.java"), lemmas.replace("index() == 0", "index() >= 0"));
+        assertContains(run(0, "liveness", "--property", "WorkEnds"), "WorkEnds holds");
+    }
+
+    @Test
+    void proofUnderImpossibleAssumptionsIsListedAsVacuous() throws IOException {
+        Files.writeString(
+                folder.resolve("Shop.java"), MODEL.replace("!worker.state().noisy", "false"));
+
+        assertContains(
+                run(0, "prove", "--property", "Done", "--format", "json"),
+                "\"vacuousInCheck\":[\"Done\"]",
+                "\"assumes\":[{\"name\":\"Quiet\"");
+    }
+
+    @Test
     void exportNamesTheAssumptions() throws IOException {
         var project = output.resolve("shop");
         run(0, "generate", "--out", project.toString());

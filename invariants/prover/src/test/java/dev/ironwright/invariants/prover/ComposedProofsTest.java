@@ -187,7 +187,7 @@ class ComposedProofsTest {
                     @Proof @Helpful(Light.class) ~ Settles ~ it.on ~ it.lit ~ Toggle keeps `from()`
                     @Proof @Helpful(Light.class) ~ Settles ~ true ~ it.lit ~ Light is enabled
                     @Proof @Helpful(Finish.class) ~ Settles ~ true ~ it.lit ~ Finish makes `to()` true
-                    @Proof @Helpful(Disarm.class) ~ Settles ~ true ~ !it.armed ~ is not fair
+                    @Proof @Helpful(Disarm.class) ~ Settles ~ true ~ !it.armed ~ Disarm is not fair
                     @Proof ~ Settles ~ pings.stream().anyMatch(this::helps) ~ it.heard ~ keeps the helpful packets helpful
                     @Proof(uses = Finishes.class) ~ Settles ~ true ~ hosts.states().allMatch(Host::done) ~ its lemmas imply it
                     @Proof(uses = {Finishes.class, OthersRun.class}) ~ LeadsTo ~ true ~ it.done ~ the helpful host keeps running
@@ -304,7 +304,8 @@ class ComposedProofsTest {
         var caveats = argumentOf(source, EXPLAINED).caveats();
 
         assertEquals("Vacuous: its assumptions cannot hold together.", caveats.getFirst());
-        assertTrue(caveats.getLast().startsWith("Vacuous in a check"), caveats::toString);
+        assertTrue(
+                caveats.getLast().startsWith("Vacuous: at the default bounds"), caveats::toString);
     }
 
     @Tag("integration")
@@ -317,7 +318,10 @@ class ComposedProofsTest {
                         "Toggle.class, Disarm.class,");
 
         assertTrue(
-                argumentOf(source, EXPLAINED).caveats().getLast().startsWith("Vacuous in a check"));
+                argumentOf(source, EXPLAINED)
+                        .caveats()
+                        .getLast()
+                        .startsWith("Vacuous: at the default bounds"));
     }
 
     @Tag("integration")

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.internal.prove;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.prover.liveness.LivenessResult;
 import dev.ironwright.invariants.report.CheckWarnings;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.protocols.Values;
@@ -16,7 +17,7 @@ import java.util.Set;
 ///
 /// @param falseClaims the unrequested claims that a sampled state violates
 /// @param vacuousClaims the proved claims that the short check never evaluated, or that have a
-///     premise which was never true
+///     premise which was never true, or assumptions that it never satisfied
 /// @param isCheckComplete whether that check explored all states at its bounds
 public record ProofCaveats(
         List<String> falseClaims, List<String> vacuousClaims, boolean isCheckComplete) {
@@ -25,9 +26,16 @@ public record ProofCaveats(
 
     public static ProofCaveats of(ProofReport report) {
         var check = report.findings().shortCheck();
+        var vacuousLiveness =
+                report.findings().livenessProofs().stream()
+                        .filter(it -> !it.isLemma() && it.hasVacuousAssumptions())
+                        .map(LivenessResult.Proved::claim)
+                        .toList();
         return new ProofCaveats(
                 report.omittedClaims().keySet().stream().filter(report::isKnownToBeFalse).toList(),
-                check.map(it -> vacuousClaimsOf(report, it)).orElse(List.of()),
+                Values.concat(
+                        check.map(it -> vacuousClaimsOf(report, it)).orElse(List.of()),
+                        vacuousLiveness),
                 check.filter(it -> it.verdict() instanceof Verdict.Holds).isPresent());
     }
 

@@ -12,6 +12,7 @@ import dev.ironwright.invariants.prover.system.TransitionSystem;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Helpful;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 
@@ -28,9 +29,12 @@ import java.util.function.Supplier;
 /// suffix, `from` implies `to`: by the rule WF1 if there is a [HelpfulStep], and otherwise in a single
 /// state. That is the meaning of [Settles]. The trigger of a [LeadsTo] must also last until then.
 final class ComposedProof {
-    private static final String ADD_LEMMA =
-            "If that cannot happen, name a lemma or an assumption that excludes it in the claim's"
-                    + " @Proof. Otherwise correct the claim or the step.";
+    private static final String CORRECT_CLAIM = "correct from(), to() or the step";
+    private static final String ADD_STEP =
+            "name the missing liveness lemma in uses, or the step that reaches the goal with"
+                    + " @Helpful";
+    private static final String CHANGE_STEP =
+            "name another step with @Helpful, or strengthen from()";
 
     private final Queries queries;
     private final SymbolicFairness fairness;
@@ -88,7 +92,7 @@ final class ComposedProof {
         if (HelpfulStep.isDeclaredBy(claim.type())) {
             proveProgress();
         } else {
-            require("its lemmas imply it", premises, this::isPending);
+            require("its lemmas imply it", ADD_STEP, premises, this::isPending);
             steps.add("Together, they leave no state in which " + claim.describePending());
         }
         var numbered =
@@ -102,7 +106,7 @@ final class ComposedProof {
         assert facts.isEmpty();
         for (var name : system.stepNames()) {
             require(
-                    name + " keeps `" + claim.goalName() + "()` true, as in a lemma it must",
+                    name + " keeps `" + claim.goalName() + "()` true, which a lemma requires",
                     List.of(),
                     () -> queries.anyStep(name, step -> falsifies(step, claim::to)));
         }
@@ -112,9 +116,12 @@ final class ComposedProof {
     private void proveProgress() {
         var helpful = HelpfulStep.of(claim, system.model().actions(), fairness).orElse(null);
         if (helpful == null) {
+            var action = claim.type().record().getAnnotation(Helpful.class);
             fail(
-                    "its helpful step is not fair",
-                    "Declare its fairness in the setup, without a condition.",
+                    (action == null ? "the delivery of packets" : action.value().getSimpleName())
+                            + " is not fair",
+                    "Declare its fairness in the setup, without a condition. With fairDelivery, put"
+                            + " @Helpful on a method that selects the packets.",
                     List.of());
             return;
         }
@@ -130,7 +137,7 @@ final class ComposedProof {
         }
         usedFairness.add(helpful.fairStep().fairness());
         steps.add(
-                "Progress: while %s, %s stays enabled. It is fair, and makes %s true forever"
+                "Progress: while %s, %s stays enabled. Fairness forces it, and it makes %s true forever"
                         .formatted(claim.describePending(), helpful.fairStep().name(), goal));
     }
 
@@ -139,7 +146,8 @@ final class ComposedProof {
         var name = "`" + rank.getName() + "()`";
         require(name + " is not negative", premises, () -> Terms.less(now, Terms.ZERO));
         requireOfSteps(
-                "does not raise " + name, step -> Terms.less(now, claim.rank(step.after(), rank)));
+                "leaves " + name + " no higher",
+                step -> Terms.less(now, claim.rank(step.after(), rank)));
         constantRanks.add(rank);
         steps.add("Rank: " + name + " never rises, so it stops changing");
     }
@@ -152,6 +160,7 @@ final class ComposedProof {
                 () -> and(isPending(), not(fairness.keepsRunning(host))));
         require(
                 fairStep.name() + " is enabled",
+                CHANGE_STEP,
                 premises,
                 () -> and(isPending(), not(fairness.canTake(fairStep, state, isHelpful))));
         requireEffect(fairStep, isHelpful);
@@ -191,6 +200,7 @@ final class ComposedProof {
                 () -> and(isPending(), not(helpful.allMatch(fairness::isDelivered))));
         require(
                 fairStep.name() + " is enabled",
+                CHANGE_STEP,
                 premises,
                 () ->
                         and(
@@ -219,6 +229,7 @@ final class ComposedProof {
         for (var name : Values.map(fairStep.actions(), ActionType::name)) {
             require(
                     name + " makes `" + claim.goalName() + "()` true",
+                    CHANGE_STEP,
                     premises,
                     () -> queries.anyStep(name, misses));
         }
@@ -277,11 +288,21 @@ final class ComposedProof {
         }
     }
 
-    /// Attempts an obligation, unless an earlier one has failed.
     private void require(String text, List<Premise> known, Supplier<Term> violation) {
+        require(text, CORRECT_CLAIM, known, violation);
+    }
+
+    /// Attempts an obligation, unless an earlier one has failed.
+    ///
+    /// @param remedy what to do if the obligation is false
+    private void require(
+            String text, String remedy, List<Premise> known, Supplier<Term> violation) {
         if (failure.isEmpty()) {
+            var advice =
+                    "If an invariant or an assumption excludes the counterexample, name it in the uses of %s. Otherwise %s."
+                            .formatted(claim.type().name(), remedy);
             queries.openQuery(text, known, violation)
-                    .ifPresent(query -> fail("it was not shown that " + text, ADD_LEMMA, query));
+                    .ifPresent(query -> fail("it was not shown that " + text, advice, query));
         }
     }
 

@@ -46,6 +46,12 @@ public sealed interface LivenessResult {
             return type.assumptions();
         }
 
+        /// Returns true if the claim has assumptions, and no execution may satisfy them and trigger it.
+        public boolean hasVacuousAssumptions() {
+            return !assumptions().isEmpty()
+                    && caveats.stream().anyMatch(it -> it.startsWith("Vacuous:"));
+        }
+
         public Proved withCaveat(String caveat) {
             return new Proved(
                     type, steps, fairness, Values.append(caveats, caveat), lemmas, isLemma);
