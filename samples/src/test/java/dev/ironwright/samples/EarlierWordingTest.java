@@ -11,6 +11,7 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Scenarios and variants keep working when a sample's reasons and helpers are renamed.
+@Tag("integration")
 class EarlierWordingTest {
 
     private static final String TABLE = "renamed-reasons.txt";

@@ -16,6 +16,7 @@ import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Variant;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /// Replays every built-in scenario and checks its assertions.
+@Tag("integration")
 class ScenariosTest {
 
     private static final List<String> VIEW_CHANGES =

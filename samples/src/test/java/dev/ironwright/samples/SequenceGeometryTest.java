@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 
 /// Tests the sequence diagrams of all shipped scenarios and of random traces, in narrow and wide
 /// panes and as exported.
+@Tag("integration")
 class SequenceGeometryTest {
 
     private static final Path ROOT = Path.of("..");
@@ -51,7 +52,6 @@ class SequenceGeometryTest {
         }
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @MethodSource("scenarios")
     void sequenceDiagramOfEveryBundledScenarioHasALegibleLayout(Path file) throws IOException {

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Compares the results for symmetric samples with and without symmetry reduction.
+@Tag("integration")
 class SymmetricSamplesTest {
 
     static Stream<Oracle> rows() {

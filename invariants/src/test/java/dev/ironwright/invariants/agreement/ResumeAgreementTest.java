@@ -46,11 +46,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /// Resumed and rechecked searches agree with uninterrupted ones, locally and on a cluster.
+@Tag("integration")
 class ResumeAgreementTest {
 
     @TempDir Path folder;
 
-    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void resumedSearchMatchesUninterruptedSearch(Network network) {
@@ -83,7 +83,6 @@ class ResumeAgreementTest {
         Sweeps.inParallel(Sweeps.range(4, 30), network, this::assertAgreement);
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "ORDERED_LOSSY"})
     void resumedSearchMatchesIfReceivingStepsUseSharedVariables(Network network) {

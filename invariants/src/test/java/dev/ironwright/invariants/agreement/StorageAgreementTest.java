@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.nio.file.Path;
 
 /// Tests that results depend neither on the storage mode nor on interruptions of the search.
+@Tag("integration")
 class StorageAgreementTest {
 
     private static final int SEEDS = 10;
 
     @TempDir Path folder;
 
-    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void everyStorageModeMatchesReferenceExplorer(Network network) {

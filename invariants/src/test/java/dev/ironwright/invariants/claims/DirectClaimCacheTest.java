@@ -17,6 +17,7 @@ import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Compares direct evaluation with and without the cache for its claims, on random claims.
+@Tag("integration")
 class DirectClaimCacheTest {
     private static final Plan PLAN =
             Plan.DEFAULT.withDeadlock(false).withWorkers(1).withOptimizations(Optimizations.DIRECT);

@@ -14,6 +14,7 @@ import dev.ironwright.protocols.Network;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// Tests that a checkpoint is rejected if it is corrupt or belongs to a different search.
+@Tag("integration")
 class DamagedCheckpointTest {
 
     private static final Pattern REASON =

@@ -40,6 +40,7 @@ import java.util.Random;
 
 /// Compares each key-value service with a map, through the Redis protocol. Each character of a
 /// string represents one byte.
+@Tag("integration")
 class RedisServicesTest {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -72,7 +73,6 @@ class RedisServicesTest {
     private HostCode code;
     private ClusterConfiguration configuration;
 
-    @Tag("integration")
     @Test
     void ironRslStoresBinaryValuesThroughTheRedisProtocol() throws Exception {
         generate("iron-rsl");
@@ -82,7 +82,6 @@ class RedisServicesTest {
         exerciseLibraries();
     }
 
-    @Tag("integration")
     @Test
     void raftServiceStoresBinaryValuesThroughTheRedisProtocol() throws Exception {
         generate("raft-service");
@@ -103,7 +102,6 @@ class RedisServicesTest {
         assertEquals(":2\r\n:13\r\n:2\r\n", exchange("INCR 8\nINCR 9\nDEL 8 9 10\n"));
     }
 
-    @Tag("integration")
     @Test
     void ironKvServesAClientWithStaleRoutesWhileTheFirstHostIsDown() throws Exception {
         generate("iron-kv");
@@ -172,7 +170,6 @@ class RedisServicesTest {
                 exchange(commands.toString()).split("\r\n", -1));
     }
 
-    @Tag("integration")
     @Test
     void fullStoreRejectsWholeCommandsUntilAKeyIsDeleted() throws Exception {
         generate("raft-service");
@@ -183,7 +180,6 @@ class RedisServicesTest {
         assertEquals("+OK -OOM :0 :1 -OOM :1 +OK ", replies.replaceAll("( .*)?\r\n", " "));
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void stoppingServerAnswersItsCommandOrReportsAnUnknownOutcome(boolean hasQuorum)

@@ -41,11 +41,11 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /// Runs generated sample protocols in one process, without a network.
+@Tag("integration")
 class RunningSamplesTest {
 
     private static final int STEPS = 1_000;
 
-    @Tag("integration")
     @Test
     void savedStateOfAnotherHostIsRejected() {
         var code = GeneratedSamples.code("two-phase-commit");
@@ -122,7 +122,6 @@ class RunningSamplesTest {
 
     /// Two clients write and read their own keys while a third moves the keys between hosts,
     /// on a lossy network.
-    @Tag("integration")
     @Test
     void ironKvKeepsEveryAcknowledgedWrite() {
         var code = GeneratedSamples.code("iron-kv");

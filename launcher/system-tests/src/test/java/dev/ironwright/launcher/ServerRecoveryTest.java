@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.zip.ZipInputStream;
 
 /// Restarts generated servers with other code, other parameters and released data.
+@Tag("integration")
 class ServerRecoveryTest {
 
     private static final Map<String, String> CUSTOM = Map.of("application", "custom");
@@ -121,7 +122,6 @@ class ServerRecoveryTest {
         assertContains(reason, assertThrows(IOException.class, start).getMessage());
     }
 
-    @Tag("integration")
     @Test
     void restartAfterACrashRejectsChangedCodeButAcceptsChangedComments() throws IOException {
         try (var cluster = startTillCluster(withoutFee, 3)) {
@@ -155,7 +155,6 @@ class ServerRecoveryTest {
         }
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"time, output", "hidden, state"})
     void nondeterministicReplayIsRejectedUnlessForced(String request, String digest)
@@ -176,7 +175,6 @@ class ServerRecoveryTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void journalOfAnEarlierReleaseIsReplayedWithItsOriginalHashMapOrder() throws IOException {
         var source =
@@ -203,7 +201,6 @@ class ServerRecoveryTest {
         }
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"0", "Long.parseLong(saved + '!')"})
     void journalIsKeptIfTheNewSnapshotCannotBeRestored(String restored) throws IOException {
@@ -216,7 +213,6 @@ class ServerRecoveryTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void deeplyNestedStateIsRestoredAfterAddingAFieldButNotAfterChangingOne() throws IOException {
         var code = model(LEDGER);
@@ -236,7 +232,6 @@ class ServerRecoveryTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void journalReplayUsesTheDeclaredOldValueOfANewlyAddedParameter() throws IOException {
         var code = model(LEDGER.replace("20000", "3"));
@@ -255,7 +250,6 @@ class ServerRecoveryTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void serverWritesNoSnapshotAfterAStepThrowsAnError() throws IOException {
         var code =
@@ -290,7 +284,6 @@ class ServerRecoveryTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void restartAcceptsChangesOnlyToTuningParameters() throws IOException {
         var code = GeneratedSamples.code("raft-service");
@@ -322,7 +315,6 @@ class ServerRecoveryTest {
     }
 
     /// The archive was written by release ce24411b.
-    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"iron-rsl", "iron-kv", "raft-service"})
     void dataDirectoriesOfEarlierReleasesAreMigrated(String model) throws Exception {

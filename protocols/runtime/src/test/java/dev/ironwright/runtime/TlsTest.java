@@ -34,6 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import javax.net.ssl.SSLSocket;
 
+@Tag("integration")
 final class TlsTest {
 
     private static final EchoCode ECHO = new EchoCode();
@@ -69,7 +70,6 @@ final class TlsTest {
                 server -> Optional.ofNullable(trustedCertificates.get(server.toString())));
     }
 
-    @Tag("integration")
     @Test
     void clientWithCertificateFromTrustedAuthorityIsServed() throws Exception {
         try (var cluster = cluster();
@@ -89,7 +89,6 @@ final class TlsTest {
         assertRefused(Optional.empty(), "certificate");
     }
 
-    @Tag("integration")
     @Test
     void clientsWithoutCertificateAreRefused() throws Exception {
         var trusting =
@@ -187,7 +186,6 @@ final class TlsTest {
                 error.getMessage());
     }
 
-    @Tag("integration")
     @Test
     void siblingClientsSharingAnIoThreadExchangeLargeMessagesOverTls() throws Exception {
         try (var cluster = cluster()) {
@@ -203,7 +201,6 @@ final class TlsTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void backupIsAllowedWithAServerCertificateButNotWithAClientCertificate() throws Exception {
         try (var cluster = cluster()) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 /// Tests `.ci/run` and `config/resume-tests` with a stand-in for Maven. Module `b` depends on
 /// `a`, and `c` on the test jar of `b`.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
+@Tag("integration")
 class ResumeTestsTest {
     private static final String MAVEN =
             """

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Checks IronKV's state counts under several bounds, and that every feature is exercised.
+@Tag("integration")
 class IronKvTest {
 
     @Test
@@ -47,7 +48,6 @@ class IronKvTest {
     }
 
     /// Each goal is listed with the number of steps in its shortest trace.
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

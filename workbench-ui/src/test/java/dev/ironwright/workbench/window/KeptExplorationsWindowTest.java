@@ -27,9 +27,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Checks that explorations survive opening a scenario, changing bounds and undoing removals.
+@Tag("integration")
 class KeptExplorationsWindowTest {
 
-    @Tag("integration")
     @Test
     void previousExplorationCanBeRestoredAfterOpeningAScenario() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -64,7 +64,6 @@ class KeptExplorationsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void undoRevertsJumpsBranchRemovalsAndRestarts() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -132,7 +131,6 @@ class KeptExplorationsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void saveButtonOfTheCloseDialogClosesOnlyOnceTheScenarioIsWritten(@TempDir Path folder)
             throws IOException {

@@ -12,12 +12,14 @@ import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// Checks that Raft's state machine diagram follows the selected step of a trace.
+@Tag("integration")
 class MachineWindowTest {
 
     private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("now");

@@ -18,6 +18,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
 import javafx.stage.Window;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tests the menu bar with the mouse and the keyboard.
+@Tag("integration")
 class MenuBarWindowTest {
 
     @Test

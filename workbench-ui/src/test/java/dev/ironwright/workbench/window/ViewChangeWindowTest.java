@@ -18,10 +18,10 @@ import java.util.List;
 
 /// Commits a request, stops the leader and sees a new leader answer a second request, with at most
 /// ten mouse clicks from the start page.
+@Tag("integration")
 class ViewChangeWindowTest {
     private static final String RUN = "#run-until-quiet";
 
-    @Tag("integration")
     @Test
     void ironRslChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -44,7 +44,6 @@ class ViewChangeWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void viewstampedReplicationChangesPrimaryWithinTenClicks() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {

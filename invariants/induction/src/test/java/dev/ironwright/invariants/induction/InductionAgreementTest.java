@@ -35,6 +35,7 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /// Compares the induction solver with brute-force enumeration of all type-correct states.
+@Tag("integration")
 class InductionAgreementTest {
 
     private static final List<String> CLAIMS =
@@ -43,7 +44,6 @@ class InductionAgreementTest {
     private static final List<String> INBOX_CLAIMS =
             List.of("Pair", "Lies", "LiesBeside", "FewAtOnce", "Parts");
 
-    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void solverAgreesWithBruteForceOnRandomModels(Network network) {
@@ -61,7 +61,6 @@ class InductionAgreementTest {
         seeds(6, 1_000).forEach(InductionAgreementTest::assertInboxAgreement);
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @EnumSource(names = {"UNORDERED_DUPLICATING", "UNORDERED"})
     void solverAgreesWithBruteForceUnderFaults(Network network) {

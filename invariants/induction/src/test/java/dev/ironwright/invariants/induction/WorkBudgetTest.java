@@ -18,6 +18,7 @@ import dev.ironwright.invariants.induction.inference.InvariantInferrer;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Tests that work limits stop induction and inference, independently of timing.
+@Tag("integration")
 class WorkBudgetTest {
     private static final Plan PLAN = Plan.DEFAULT.withWorkers(1).withMaxStates(5_000);
     private static final List<String> PROPERTIES = List.of("OneHas");

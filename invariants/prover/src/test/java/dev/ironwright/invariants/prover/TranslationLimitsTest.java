@@ -8,6 +8,7 @@ import static dev.ironwright.invariants.prover.TestModels.withMembers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Tests that recursion, nested quantifiers and sealed types of one variant get a verdict.
+@Tag("integration")
 class TranslationLimitsTest {
     private static final String MODEL =
             """

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Tests the suggested state-space reductions on models whose best reduction is known.
+@Tag("integration")
 class ReductionAdviceTest {
 
     record Bounds(@Default("3") int voters, @Default("NONE") Special special) {}
@@ -152,7 +153,6 @@ class ReductionAdviceTest {
 
     /// The asymmetry lies beyond the state limit, so only a complete search with fewer voters
     /// finds it.
-    @Tag("integration")
     @Test
     void doesNotSuggestSymmetryThatFailsOnlyInDeepStates() {
         var limitedPlan = PLAN.withMaxStates(2_500);
@@ -214,7 +214,6 @@ class ReductionAdviceTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void suggestsLimitingUnboundedField() {
         var instance = Model.of(Watch.class).within(Map.of(), Optional.empty());

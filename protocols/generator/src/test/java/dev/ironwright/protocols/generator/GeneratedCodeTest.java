@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Tests that generated code compiles without warnings, and runs its codec and generated tests.
+@Tag("integration")
 class GeneratedCodeTest {
 
     private static final int FORK_TAG = 3;
@@ -36,7 +37,6 @@ class GeneratedCodeTest {
         loader = new MemoryLoader(compiled.classes(), GeneratedCodeTest.class.getClassLoader());
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"LockService", "Shapes", "States", "Letters", "Raft"})
     void generatedCodecTestPasses(String model) throws ReflectiveOperationException {

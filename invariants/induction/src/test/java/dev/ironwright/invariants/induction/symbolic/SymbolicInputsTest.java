@@ -50,6 +50,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// Compares symbolic evaluation with ordinary evaluation in random states.
+@Tag("integration")
 class SymbolicInputsTest {
     private static final int MAX_WORK = 20_000;
 

@@ -13,6 +13,7 @@ import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Tests the notes and the path of explanations, and that none is given when in doubt.
+@Tag("integration")
 class ExplainerTest {
     private static final String MODEL =
             """

@@ -15,6 +15,7 @@ import dev.ironwright.protocols.model.Records;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Compares a model's classes with and without the rewritings that must affect only speed.
+@Tag("integration")
 class OptimizedCodeTest {
     private static final int PIPELINES = 200;
 

@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /// Tests the variant parser with seeded random edits of a source file.
+@Tag("integration")
 class VariantPropertiesTest {
 
     private static final int SEEDS = 1_000;
@@ -71,7 +72,6 @@ class VariantPropertiesTest {
         return patch.applyTo(List.of(source)).getFirst().lines();
     }
 
-    @Tag("integration")
     @Test
     void hunksInAnyOrderReplaceExactlyTheirLines() {
         for (int seed = 0; seed < SEEDS; seed++) {
