@@ -29,12 +29,9 @@ import java.util.function.Supplier;
 /// suffix, `from` implies `to`: by the rule WF1 if there is a [HelpfulStep], and otherwise in a single
 /// state. That is the meaning of [Settles]. The trigger of a [LeadsTo] must also last until then.
 final class ComposedProof {
-    private static final String CORRECT_CLAIM = "correct from(), to() or the step";
-    private static final String ADD_STEP =
-            "name the missing liveness lemma in uses, or the step that reaches the goal with"
-                    + " @Helpful";
-    private static final String CHANGE_STEP =
-            "name another step with @Helpful, or strengthen from()";
+    private static final String CORRECT_CLAIM = "correct the claim or the step";
+    private static final String ADD_STEP = "name the step that reaches the goal with @Helpful";
+    private static final String CHANGE_STEP = "name another step with @Helpful, or add a lemma";
 
     private final Queries queries;
     private final SymbolicFairness fairness;
@@ -120,8 +117,8 @@ final class ComposedProof {
             fail(
                     (action == null ? "the delivery of packets" : action.value().getSimpleName())
                             + " is not fair",
-                    "Declare its fairness in the setup, without a condition. With fairDelivery, put"
-                            + " @Helpful on a method that selects the packets.",
+                    "For a receipt, declare fairDelivery, and put @Helpful on a method that selects"
+                            + " the packets. Otherwise declare its fairness, without a condition.",
                     List.of());
             return;
         }
@@ -299,7 +296,7 @@ final class ComposedProof {
             String text, String remedy, List<Premise> known, Supplier<Term> violation) {
         if (failure.isEmpty()) {
             var advice =
-                    "If an invariant or an assumption excludes the counterexample, name it in the uses of %s. Otherwise %s."
+                    "If an invariant, a liveness lemma or an assumption excludes the counterexample, name it in the uses of %s. Otherwise %s."
                             .formatted(claim.type().name(), remedy);
             queries.openQuery(text, known, violation)
                     .ifPresent(query -> fail("it was not shown that " + text, advice, query));
