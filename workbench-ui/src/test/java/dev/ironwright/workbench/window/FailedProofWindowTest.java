@@ -22,6 +22,7 @@ import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
@@ -227,10 +228,13 @@ class FailedProofWindowTest {
                 lemmas.replace("{Untimed.class", "{HotIsTimed.class, Untimed.class")
                         .replace("{StaysCold.class", "{Unlocked.class, StaysCold.class");
         try (var window = open(MODEL, LOCKED + TIMED + HOT + complete)) {
-            window.click("#prove-Rests");
+            if (!Fx.call(() -> ((CheckBox) window.all("#prove-Rests").getFirst()).isSelected())) {
+                window.click("#prove-Rests");
+            }
             var result = run(window, "#prove-claims");
             assertTrue(result.isProved());
-            assertTrue(result.verdict().text().contains("Liveness assumes Unlocked and Untimed."));
+            var verdict = result.verdict().text();
+            assertTrue(verdict.contains("Liveness assumes Unlocked and Untimed."), verdict);
             Fx.run(() -> window.model().claims().selectedClaimProperty().set(Optional.of("Rests")));
             window.until("the outline", () -> window.shows("#claim-details"));
             window.screenshot("proof-outline");
