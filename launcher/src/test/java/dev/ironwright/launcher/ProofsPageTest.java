@@ -87,10 +87,10 @@ class ProofsPageTest {
                                 "../samples/src/main/java/dev/ironwright/samples/multipaxos/StableLeader.java"));
         var blocks = JAVA_BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
         assertEquals(5, blocks.size());
+        // The formatter splits long strings.
+        var code = sample.replaceAll("@Override|\\s", "").replace("\"+\"", "");
         for (var block : blocks) {
-            assertTrue(
-                    sample.replaceAll("@Override|\\s", "").contains(block.replaceAll("\\s", "")),
-                    block);
+            assertTrue(code.contains(block.replaceAll("\\s", "")), block);
         }
 
         var run = Run.of("prove", "multi-paxos", "--property", "StableLeaderDecides");
