@@ -16,6 +16,8 @@
   <description>Lays out and exports sequence, state and history diagrams</description>
 
   <properties>
+    <!-- Other modules are tested beside it. -->
+    <tests.forks>1</tests.forks>
     <fonts.roboto.version>2.137</fonts.roboto.version>
   </properties>
 

@@ -15,6 +15,11 @@
   <name>Ironwright reports</name>
   <description>Formats verdicts and traces, and parses option values</description>
 
+  <properties>
+    <!-- Other modules are tested beside it. -->
+    <tests.forks>1</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ironwright</groupId>

@@ -127,6 +127,7 @@ class MutateTest {
         assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
     }
 
+    @Tag("integration")
     @Test
     void mutantThatSendsTwiceIsEquivalentOnADuplicatingNetwork() {
         var mutants = mutants(mutate("lock", "--kind", "send", "--format", "json"));

@@ -7,6 +7,7 @@ import dev.ironwright.protocols.loader.ModelJar;
 import dev.ironwright.protocols.loader.SourceFile;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +126,7 @@ class ProjectTest {
         expect(151, "jar or folder: gone.jar", "check", model, "--class-path", "gone.jar");
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({
         "acme.core.*, Rules.next",

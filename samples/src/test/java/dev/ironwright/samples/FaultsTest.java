@@ -13,6 +13,7 @@ import dev.ironwright.invariants.Checker;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -61,6 +62,7 @@ class FaultsTest {
         assertAgreement(instance("leader-vote", settings));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

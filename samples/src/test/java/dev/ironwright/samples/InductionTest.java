@@ -146,6 +146,7 @@ class InductionTest {
         assertEquals("inductive", report.verdict(), () -> failedObligations(report));
     }
 
+    @Tag("integration")
     @Test
     void paxosLemmasDoNotImplyTwoOfTheExtraLemmas() {
         var report =

@@ -112,6 +112,7 @@ class LivenessTest {
     }
 
     /// Never resending breaks both links. Acknowledging only once breaks the last link only.
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

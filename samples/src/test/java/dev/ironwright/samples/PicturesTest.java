@@ -68,6 +68,7 @@ class PicturesTest {
         diagrams.forEach(diagram -> assertFalse(svg(diagram).contains("threw")));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks the models in `samples/replacement`, which add disk loss to the replicated services.
+@Tag("integration")
 class ReplacementModelsTest {
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loader;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,7 @@ class VariantsTest extends SeededBugsTest {
     }
 
     /// Each bug violates the protocol's main claim when the lemmas are not checked.
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

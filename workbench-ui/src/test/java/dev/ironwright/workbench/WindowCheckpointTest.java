@@ -15,6 +15,7 @@ import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class WindowCheckpointTest {
                     ManualExecutors.immediate(),
                     notices);
 
+    @Tag("integration")
     @Test
     void stoppedSearchResumesFromItsCheckpoint(@TempDir Path folder) {
         useCheckpointFolder(folder.resolve("kept"));

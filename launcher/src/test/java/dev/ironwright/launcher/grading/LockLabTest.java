@@ -25,6 +25,7 @@ class LockLabTest {
         assertEquals(1, outcomes.stream().filter(each -> !each.hint().isEmpty()).count());
     }
 
+    @Tag("integration")
     @Test
     void gradingASolutionWithUnboundedTurnsStopsAtTheDepthLimit() throws IOException {
         var lab = Answers.to("lock", 20_000);
@@ -67,6 +68,7 @@ class LockLabTest {
         assertTrue(outcomes.stream().allMatch(each -> each.verdict().equals("refused")));
     }
 
+    @Tag("integration")
     @Test
     void extraStudentClaimsCostNoPoints() throws IOException {
         var lab = Answers.to("lock", 20_000);

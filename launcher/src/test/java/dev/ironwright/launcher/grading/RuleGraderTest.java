@@ -157,6 +157,7 @@ class RuleGraderTest {
         assertEquals("  state     (count=7)", outcome.detail().getLast());
     }
 
+    @Tag("integration")
     @Test
     void singleStepCheckFailsIfNoSubmittedActionIsEverEnabled() throws IOException {
         assertEquals("unreached", grade(HIDDEN_RULE, "skip(\"open\")").verdict());

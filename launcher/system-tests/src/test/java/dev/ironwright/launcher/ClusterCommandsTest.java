@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
+@Tag("integration")
 class ClusterCommandsTest {
 
     @TempDir private Path folder;
@@ -61,7 +62,6 @@ class ClusterCommandsTest {
         cluster.stop(index);
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void replacingEveryDiskUnderLoadLosesNoWrite(Service service) throws Exception {
@@ -106,7 +106,6 @@ class ClusterCommandsTest {
         }
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void aBackupOfAMajorityRestoresEveryServer(Service service) throws Exception {
@@ -136,7 +135,6 @@ class ClusterCommandsTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void serverWithDataFromAnEarlierRestoreStopsWhileTheOthersKeepServing() throws Exception {
         var service = Service.RAFT_SERVICE;
@@ -167,7 +165,6 @@ class ClusterCommandsTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void backupsAreConsistentWhileShardsMove() throws Exception {
         var code = GeneratedSamples.code("iron-kv");
@@ -209,7 +206,6 @@ class ClusterCommandsTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void clusterSurvivesMembershipChangeAndReplacingTwoOfFiveServers() throws Exception {
         var service = Service.RAFT_SERVICE;
@@ -237,7 +233,6 @@ class ClusterCommandsTest {
         }
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void statusReportsLagAndTheLossOfTheQuorum(Service service) throws Exception {
@@ -261,7 +256,6 @@ class ClusterCommandsTest {
         return cluster.status().getAsJsonObject("lag").get(cluster.name(index)).getAsLong();
     }
 
-    @Tag("integration")
     @Test
     void respelledParameterMatchesDirectoriesPeersAndBackups() throws Exception {
         var code = code(Service.IRON_RSL);
@@ -288,7 +282,6 @@ class ClusterCommandsTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void failedRestoreBlocksTheServersUntilItIsRetried() throws Exception {
         var backup = folder.resolve("backup").toString();

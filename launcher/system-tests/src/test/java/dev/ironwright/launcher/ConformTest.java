@@ -51,6 +51,7 @@ class ConformTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"lock", "two-phase-commit", "lock-ring"})
     void logsOfARealRunConformToTheModel(String model) throws IOException {

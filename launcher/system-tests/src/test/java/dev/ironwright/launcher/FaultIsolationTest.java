@@ -40,6 +40,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /// Simulates faults of one server, client or request, which must not spread to the others.
+@Tag("integration")
 class FaultIsolationTest {
 
     private static final List<HostName> PAIR =
@@ -73,7 +74,6 @@ class FaultIsolationTest {
         return new String(host.state().get(), UTF_8).contains(text);
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"IRON_RSL, iron-rsl", "RAFT_SERVICE, raft-service"})
     void diskUseStaysBoundedWhileAServerIsIsolatedAndThatServerCatchesUpLater(
@@ -110,7 +110,6 @@ class FaultIsolationTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void aFailingStateMachineFailsOnlyItsRequest() throws IOException {
         var source =
@@ -157,7 +156,6 @@ class FaultIsolationTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void ironKvDiscardsTheSessionOfAnAbsentClientAndRejectsItsRetry() {
         var code = GeneratedSamples.code("iron-kv");
@@ -180,7 +178,6 @@ class FaultIsolationTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void clientWhoseSessionWasEvictedGetsAnErrorAndNoRequestRunsTwice() {
         var code = GeneratedSamples.code("iron-rsl");
@@ -214,7 +211,6 @@ class FaultIsolationTest {
                 counts.getLast() <= counts.size() + simulation.expiredClients(), counts::toString);
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -44,6 +44,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Tests that generated services behave like a single machine under injected faults.
+@Tag("integration")
 class SimulatedServicesTest {
 
     private static final int BATCH_SIZE = 125;
@@ -213,7 +214,6 @@ class SimulatedServicesTest {
         return new String(bytes, UTF_8);
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"IRON_RSL, 20", "RAFT_SERVICE, 75"})
     void servicesAreLinearizableUnderFaults(Service service, int seeds) {
@@ -222,7 +222,6 @@ class SimulatedServicesTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void raftIsLinearizableDuringMembershipChanges() {
         for (long seed = 0; seed < 40; seed++) {
@@ -230,7 +229,6 @@ class SimulatedServicesTest {
         }
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"IRON_RSL", "RAFT_SERVICE"})
     void stepLogsOfCrashingServersConform(Service service) throws IOException {

@@ -20,6 +20,7 @@ import java.util.Optional;
 
 class PbftTest {
 
+    @Tag("integration")
     @Test
     void searchOfOneViewAgreesWithTheReferenceExplorer() {
         var report = check(Map.of("lastView", "0"));

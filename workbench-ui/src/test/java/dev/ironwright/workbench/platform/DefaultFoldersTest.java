@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.loader.Loader;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class DefaultFoldersTest {
         assertEquals(parent.resolve("mine-3"), DefaultFolders.unusedFolder(parent, "mine"));
     }
 
+    @Tag("integration")
     @Test
     void defaultOutputFolderSkipsAnUnrelatedProjectButReusesAGeneratedOne(@TempDir Path parent)
             throws IOException {

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Tests the student exercises: scenario quiz questions and manual bug hunts.
+@Tag("integration")
 class ExercisesWindowTest {
 
     private static final String QUIZ =
@@ -44,7 +45,6 @@ class ExercisesWindowTest {
 
     @TempDir private Path folder;
 
-    @Tag("integration")
     @Test
     void quizScenarioStopsAtEachQuestionUntilItIsAnswered() throws IOException {
         var file = Files.writeString(folder.resolve("vote.scenario"), QUIZ);

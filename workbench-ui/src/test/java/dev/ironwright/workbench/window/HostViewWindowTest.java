@@ -32,9 +32,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests the host view and the panes around it with mouse and keyboard input.
+@Tag("integration")
 class HostViewWindowTest {
 
-    @Tag("integration")
     @Test
     void packetDeliveryPacketDropAndHostIsolationCanBeUndone() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -94,7 +94,6 @@ class HostViewWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void playbackDeliversPacketsAutomaticallyUntilPaused() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
@@ -116,7 +115,6 @@ class HostViewWindowTest {
         }
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"iron-kv", "two-phase-commit", "peterson"})
     void hostViewShowsOneCardPerHostWhetherOrNotTheModelDefinesAPicture(String model) {
@@ -134,7 +132,6 @@ class HostViewWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void explorationBranchesCanBeComparedSavedAndReopened(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -186,7 +183,6 @@ class HostViewWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void searchFromAStateBeyondTheModelBoundsIsLabelledAsSuchAndHasAStateLimit() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.theme.Theme;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 
 /// Tests the placement and expiry of notices.
+@Tag("integration")
 class NoticesWindowTest {
 
     @Test

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests size estimation and random simulation from the Search page.
+@Tag("integration")
 class SamplingWindowTest {
 
-    @Tag("integration")
     @Test
     void stateCountEstimateReportsASmallModelAsFullyExplored() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -57,7 +57,6 @@ class SamplingWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void violationFoundBySimulationOpensAsATrace() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -85,7 +84,6 @@ class SamplingWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void plainCheckFindsADeepBugAndSaysThatItsTraceMayNotBeShortest() {
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {

@@ -19,9 +19,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests the start page's examples and buttons.
+@Tag("integration")
 class StartPageWindowTest {
 
-    @Tag("integration")
     @Test
     void viewChangeExamplesOpenOnTheExplorePageWithTheLibraryHidden() {
         // Wide enough that the Explore page would otherwise keep the library.
@@ -44,7 +44,6 @@ class StartPageWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void smallExamplesOpenInTheEditor() {
         try (var window = new OpenWindow(Theme.LIGHT, 1097, 617)) {

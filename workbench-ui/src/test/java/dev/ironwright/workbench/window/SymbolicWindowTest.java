@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests symbolic search in the window.
+@Tag("integration")
 class SymbolicWindowTest {
     @Test
     void symbolicSearchShowsStateCountAndDecisionDiagramSize() {
@@ -45,7 +46,6 @@ class SymbolicWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void searchModeDefaultsToSymbolicOnlyWhileAVariantThatRequestsItIsOpen() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

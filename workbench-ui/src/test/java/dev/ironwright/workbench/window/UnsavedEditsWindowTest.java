@@ -23,11 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Checks that edits survive external file changes, closing the window and crashes.
+@Tag("integration")
 class UnsavedEditsWindowTest {
 
     @TempDir private Path folder;
 
-    @Tag("integration")
     @Test
     void saveCopyAsksBeforeOverwritingAFile() throws IOException {
         var existing = folder.resolve("Peterson.java");
@@ -52,7 +52,6 @@ class UnsavedEditsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void copyOfAMultiFileModelIsSavedToANewFolder() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -70,7 +69,6 @@ class UnsavedEditsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void externalChangeIsReloadedUnlessItConflictsWithEdits() throws IOException {
         var file = writeRelay();
@@ -99,7 +97,6 @@ class UnsavedEditsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void conflictCanBeResolvedWithTheEditorOrDiskVersion() throws IOException {
         var file = writeRelay();
@@ -126,7 +123,6 @@ class UnsavedEditsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void openingAnotherModelAsksToSaveEdits() throws IOException {
         var file = writeRelay();
@@ -163,7 +159,6 @@ class UnsavedEditsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void closingDuringASearchAsksForConfirmation() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -181,7 +176,6 @@ class UnsavedEditsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void unsavedEditsAreRecoveredAfterACrash() throws IOException {
         var file = writeRelay();

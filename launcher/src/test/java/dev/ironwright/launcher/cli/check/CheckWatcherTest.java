@@ -108,6 +108,7 @@ class CheckWatcherTest {
         } while (!skipped.getLast().contains(text));
     }
 
+    @Tag("integration")
     @Test
     void checksAgainAfterEachSaveAndSurvivesErrors() throws Exception {
         watch();
