@@ -11,6 +11,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +65,7 @@ class PausingTest {
                     .claiming(List.of())
                     .within(Map.of("most", "60"), Optional.empty());
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
     void pausedSearchMakesNoProgressAndCompletesAfterResume(int workers) {

@@ -37,6 +37,7 @@ import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -179,6 +180,7 @@ class DirectEvaluationTest {
         assertEquals(PLAN, report.plan());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -126,6 +126,7 @@ class ResumeAfterEditTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void resumeAfterHarmlessModelEditRevalidatesTheCheckpointOnlyOnce(boolean cluster) {

@@ -123,6 +123,7 @@ class HangingTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void symbolicSearchReportsHangingStep() {
         var report = Failures.report(Step.class, SHORT_STEP_TIMEOUT.withOrder(Order.SYMBOLIC));
@@ -144,6 +145,7 @@ class HangingTest {
         assertTrue(HANGING_THREADS.stream().allMatch(Thread::isDaemon));
     }
 
+    @Tag("integration")
     @Test
     void hangingStepIsReportedWhenStepCacheIsBypassed() {
         var mistake =

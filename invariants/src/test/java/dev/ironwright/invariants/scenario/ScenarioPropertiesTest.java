@@ -189,6 +189,7 @@ class ScenarioPropertiesTest {
         }
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @Timeout(30)
     @ValueSource(strings = {"a", "-a", ".a", "[0]", " and host0.a == 1", "\nnote: a\n", "\n"})

@@ -16,6 +16,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -109,6 +110,7 @@ class InferenceTest {
                         .isPresent());
     }
 
+    @Tag("integration")
     @Test
     void noInvariantIsInferredForUnboundedCounter() {
         var found =

@@ -10,12 +10,14 @@ import dev.ironwright.invariants.induction.counterexample.RelevantStatePart;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Set;
 
 /// Tests which fields a counterexample to induction reports as irrelevant.
+@Tag("integration")
 class IrrelevantFieldsTest {
 
     /// A host may take the lock although another owns it.

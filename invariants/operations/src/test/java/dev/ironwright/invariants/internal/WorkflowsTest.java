@@ -116,6 +116,7 @@ class WorkflowsTest {
         assertTrue(induct("WithinCapacity", "NeverJammed").isInductive());
     }
 
+    @Tag("integration")
     @Test
     void inferredLemmaIsCompiledIntoTheModelAndConfirmedInductive() {
         var result =

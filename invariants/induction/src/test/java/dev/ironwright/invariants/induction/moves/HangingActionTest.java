@@ -22,6 +22,7 @@ import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 @Timeout(60)
+@Tag("integration")
 class HangingActionTest {
 
     private static final CountDownLatch RELEASED = new CountDownLatch(1);

@@ -108,6 +108,7 @@ class BackgroundRandomSearchTest {
         assertEquals(31, trace.length());
     }
 
+    @Tag("integration")
     @Test
     void unwantedFindingIsNotReported() {
         var result =
