@@ -158,6 +158,7 @@ class LivenessAssumptionsTest {
         assertContains(
                 run(0, "prove", "--property", "Done", "--format", "json"),
                 "\"vacuousInCheck\":[\"Done\"]",
+                "Liveness assumes Quiet. Note the remark on Done (vacuous).\"",
                 "\"assumes\":[{\"name\":\"Quiet\"");
     }
 

@@ -83,7 +83,7 @@ public final class LivenessCommand implements Command {
         var livenessClaims = ModelDescriptions.livenessNames(loadedModel.instance().model());
         if (livenessClaims.isEmpty()) {
             throw CommandFailure.usageError(
-                    "no liveness claim is enabled with these bounds in " + loadedModel.modelName(),
+                    "no liveness claim is enabled in " + loadedModel.modelName(),
                     "Add a LeadsTo, Eventually, AlwaysEventually, EventuallyAlways or Chain claim,"
                         + " or enable one with --set. --lemmas includes those marked @ProofOnly.");
         }

@@ -167,7 +167,7 @@ public record LivenessSection(ProofFindings findings) {
                         "has a state that blocks the proof of " + failure.claim(),
                         failure.problem());
         var title =
-                "Such a state"
+                "A state that blocks the proof"
                         + ProofDocument.boundsPhrase(instance)
                         + ", which may be unreachable";
         out.addGap();

@@ -16,11 +16,15 @@ import java.util.Set;
 /// The evidence against claims that a proof attempt met, which its verdict must not hide.
 ///
 /// @param falseClaims the unrequested claims that a sampled state violates
-/// @param vacuousClaims the proved claims that the short check never evaluated, or that have a
-///     premise which was never true, or assumptions that it never satisfied
-/// @param isCheckComplete whether that check explored all states at its bounds
+/// @param unexercisedClaims the proved claims that the short check never evaluated, or that have a
+///     premise which was never true
+/// @param vacuousLiveness the proved liveness claims whose assumptions were never satisfied
+/// @param isCheckComplete whether the short check explored all states at its bounds
 public record ProofCaveats(
-        List<String> falseClaims, List<String> vacuousClaims, boolean isCheckComplete) {
+        List<String> falseClaims,
+        List<String> unexercisedClaims,
+        List<String> vacuousLiveness,
+        boolean isCheckComplete) {
     private static final Set<CheckWarnings.Kind> VACUITY_KINDS =
             Set.of(CheckWarnings.Kind.NEVER_ASKED, CheckWarnings.Kind.PREMISE_NEVER_TRUE);
 
@@ -33,14 +37,17 @@ public record ProofCaveats(
                         .toList();
         return new ProofCaveats(
                 report.omittedClaims().keySet().stream().filter(report::isKnownToBeFalse).toList(),
-                Values.concat(
-                        check.map(it -> vacuousClaimsOf(report, it)).orElse(List.of()),
-                        vacuousLiveness),
+                check.map(it -> unexercisedClaimsOf(report, it)).orElse(List.of()),
+                vacuousLiveness,
                 check.filter(it -> it.verdict() instanceof Verdict.Holds).isPresent());
     }
 
+    public List<String> vacuousClaims() {
+        return Values.concat(unexercisedClaims, vacuousLiveness);
+    }
+
     /// Omits mere lemmas, which often state that a combination of packets does not exist.
-    private static List<String> vacuousClaimsOf(ProofReport report, Report check) {
+    private static List<String> unexercisedClaimsOf(ProofReport report, Report check) {
         var candidates =
                 new LivenessSection(report.findings()).hasLemmas()
                         ? report.findings().requestedClaims()
@@ -72,21 +79,22 @@ public record ProofCaveats(
 
     /// An incomplete check may just have stopped before the states that a claim is about.
     boolean needAttention() {
-        return !falseClaims.isEmpty() || (isCheckComplete && !vacuousClaims.isEmpty());
+        return !falseClaims.isEmpty() || (isCheckComplete && !vacuousClaims().isEmpty());
     }
 
-    /// Returns the sentences for the verdict, each preceded by a space.
+    /// Returns the sentences for the verdict, each preceded by a space. [LivenessSection] reports
+    /// vacuous liveness claims.
     String sentences() {
         var text = new StringBuilder();
         if (!falseClaims.isEmpty()) {
             text.append(
                     " A sampled state violates %s.".formatted(TextFormat.joinWithAnd(falseClaims)));
         }
-        if (!vacuousClaims.isEmpty()) {
+        if (!unexercisedClaims.isEmpty()) {
             text.append(
                     " %s held only vacuously in %s check; see the warnings."
                             .formatted(
-                                    TextFormat.joinWithAnd(vacuousClaims),
+                                    TextFormat.joinWithAnd(unexercisedClaims),
                                     isCheckComplete ? "a bounded" : "an incomplete"));
         }
         return text.toString();
