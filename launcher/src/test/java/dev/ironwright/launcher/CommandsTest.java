@@ -57,6 +57,13 @@ class CommandsTest {
     }
 
     @Test
+    void listSeparatesCorrectVariantsFromBugs() {
+        var lines = Run.of("list").out().lines().toList();
+        assertTrue(lines.contains("    correct variants :stable-proposer"), lines::toString);
+        assertEquals(1, lines.stream().filter(it -> it.contains(":stable-proposer")).count());
+    }
+
+    @Test
     void listCommandReportsAtLeastSixteenModels() {
         var models = Run.of("list", "--format", "json").json().getAsJsonArray("models");
         assertTrue(models.size() >= 16, "models=" + models.size());

@@ -48,7 +48,11 @@ public final class ProtocolListText {
                 model.bounds().bounds().stream().map(ProtocolListText::formatBound).toList();
         addLabelledList(lines, "bounds", boundTexts);
         addLabelledList(lines, "claims", ModelDescriptions.selectablePropertyNames(model));
-        addLabelledList(lines, "bugs", variantLabels(entry, it -> !it.isConfiguration()));
+        addLabelledList(lines, "bugs", variantLabels(entry, Variant::isSeededBug));
+        addLabelledList(
+                lines,
+                "correct variants",
+                variantLabels(entry, it -> !it.isConfiguration() && !it.isSeededBug()));
         addLabelledList(lines, "configurations", variantLabels(entry, Variant::isConfiguration));
         addLabelledList(
                 lines,

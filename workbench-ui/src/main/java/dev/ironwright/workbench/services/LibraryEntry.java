@@ -48,6 +48,6 @@ public record LibraryEntry(
     }
 
     private static VariantInfo variantInfo(Variant variant) {
-        return new VariantInfo(variant.name(), variant.story(), !variant.isConfiguration());
+        return new VariantInfo(variant.name(), variant.story(), variant.isSeededBug());
     }
 }

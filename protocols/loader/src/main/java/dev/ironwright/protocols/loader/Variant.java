@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A named variation of a model: either a seeded bug, which patches the source, or a
+/// A named variation of a model: either a patch of the source, usually a seeded bug, or a
 /// configuration, which only selects bounds and goals.
 ///
 /// @param story a description of the change and its effect
@@ -52,5 +52,10 @@ public record Variant(
     /// Returns true if this variant does not change the source.
     public boolean isConfiguration() {
         return hunks.isEmpty();
+    }
+
+    /// Returns true if this variant changes the source, and is not expected to pass its check.
+    public boolean isSeededBug() {
+        return !isConfiguration() && expect.filter(it -> it.startsWith("holds")).isEmpty();
     }
 }
