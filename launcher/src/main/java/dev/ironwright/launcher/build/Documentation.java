@@ -21,7 +21,7 @@ public final class Documentation {
     /// Returns the files, relative to the root of a checkout or package.
     public static List<Path> documentationFiles(Path root) throws IOException {
         var files = new ArrayList<>(List.of(Path.of("samples", "README.md")));
-        for (var folder : List.of("course", "docs", "samples/replacement")) {
+        for (var folder : List.of("course", "docs", "samples/recipes", "samples/replacement")) {
             files.addAll(filesUnder(root, folder, _ -> true));
         }
         files.addAll(filesUnder(root, "samples/src/main/java", file -> file.endsWith("README.md")));

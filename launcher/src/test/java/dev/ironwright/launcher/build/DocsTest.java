@@ -116,6 +116,24 @@ class DocsTest {
         assertEquals(files, Documentation.documentationFiles(home));
     }
 
+    @Test
+    void distributionIncludesEveryModelThatAGuideCopiesOrChecks() throws IOException {
+        var files = Documentation.documentationFiles(ROOT);
+        var samplePath = Pattern.compile("(?<= )samples/[\\w/]+\\.java");
+        var named = new HashSet<Path>();
+        for (var file : files) {
+            if (file.toString().endsWith(".md") && !file.startsWith("docs/decisions")) {
+                samplePath
+                        .matcher(Files.readString(ROOT.resolve(file)))
+                        .results()
+                        .forEach(it -> named.add(Path.of(it.group())));
+            }
+        }
+        assertTrue(named.contains(Path.of("samples/recipes/RedisLock.java")), named::toString);
+        files.forEach(named::remove);
+        assertEquals(Set.of(), named);
+    }
+
     private static List<String> brokenLinks(Path page) {
         return LINK.matcher(CODE.matcher(withoutBlocks(page)).replaceAll(""))
                 .results()
