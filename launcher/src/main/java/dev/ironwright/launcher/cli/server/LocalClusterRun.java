@@ -186,7 +186,8 @@ record LocalClusterRun(
                 "  generated from the model; ./ironwright generate %s checks the model and tests the code"
                         .formatted(loadedModel.modelName()),
                 loadedModel.instance().setup().serves()
-                        ? "  type stop 1, start 1, ask REQUEST, or quit"
+                        ? "  the client repeats %s (--request); type stop 1, start 1, ask REQUEST, or quit"
+                                .formatted(clientRequest(parsedOptions))
                         : "  type stop 1, start 1 or quit");
     }
 }

@@ -113,6 +113,7 @@ record ServerGuide(
         |---|---|
         %s
 
+        To deploy a server, copy the jar, `cluster.conf` and `target/lib`, which must stay beside the jar.
         The same jar operates the cluster: replace `--host NAME` with a command, or with `--help`.
 
         | command | effect |
