@@ -9,6 +9,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Tests that checking scales to hundreds of hosts with a pairwise claim and many channels.
+@Tag("integration")
 class ManyHostsTest {
 
     static final class Ring implements Protocol<Ring.Bounds> {

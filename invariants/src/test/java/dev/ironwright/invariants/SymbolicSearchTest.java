@@ -138,6 +138,7 @@ class SymbolicSearchTest {
     }
 
     /// The first round already has 2^40 combinations of the fields that the claim reads.
+    @Tag("integration")
     @Test
     void shallowViolationIsFoundWithoutWaitingForSaturationToFinish() {
         var claim =

@@ -110,6 +110,7 @@ class LessonsTest {
     }
 
     /// The questions of a scenario are in the order of the answers in its lesson.
+    @Tag("integration")
     @ParameterizedTest
     @MethodSource("scenarios")
     void lessonAnswersMatchTheModel(Path file) throws IOException {
@@ -133,6 +134,7 @@ class LessonsTest {
         assertEquals(0, run.exit(), run.out());
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @MethodSource("scenarios")
     void everyQuestionHasAPromptAndAHiddenReason(Path file) throws IOException {

@@ -16,6 +16,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ class TraceFilesTest {
 
     private static final int STEPS = 12;
 
+    @Tag("integration")
     @ParameterizedTest
     @ValueSource(
             strings = {

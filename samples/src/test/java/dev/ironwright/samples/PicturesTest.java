@@ -218,6 +218,7 @@ class PicturesTest {
                 .within(Map.of(), Optional.empty());
     }
 
+    @Tag("integration")
     @Test
     void addingPictureChangesNeitherStateCountNorCheckpointCompatibility(@TempDir Path folder) {
         var withoutPicture = token("", "", "");

@@ -59,6 +59,7 @@ class PublishedBugsTest {
     }
 
     /// The published counterexample has one more view than the variant's bounds.
+    @Tag("integration")
     @Test
     void stateTransferLosesAnOperationWithinTheBoundsOfItsVariant() {
         assertViolates(

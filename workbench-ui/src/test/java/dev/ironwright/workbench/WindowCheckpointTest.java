@@ -48,6 +48,7 @@ class WindowCheckpointTest {
         assertEquals(List.of(), notices.notices());
     }
 
+    @Tag("integration")
     @Test
     void checkpointOfADifferentSearchIsRejectedAndLeftIntact(@TempDir Path folder) {
         useCheckpointFolder(folder.resolve("kept"));

@@ -14,6 +14,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.opentest4j.AssertionFailedError;
@@ -207,6 +208,7 @@ class ImplementationCheckTest {
         check(Behaviour.CORRECT).replay(file);
     }
 
+    @Tag("integration")
     @Test
     void walksFindABugThatNeedsLargerBounds() {
         var check = check(Behaviour.ASSUMES_TWO_HOSTS);
@@ -220,6 +222,7 @@ class ImplementationCheckTest {
         assertFails(check(new Bounds(1, 99, true), Behaviour.REORDERS)::run, "but the model sends");
     }
 
+    @Tag("integration")
     @Test
     void ignoredFaultsFailOrAreReported() {
         assertFails(check(Behaviour.NO_INJECT)::run, "after 1 step:", "override Driver.inject");

@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Tests that no claim cache, and no audit of one, changes the result of a search.
+@Tag("integration")
 class CacheSwitchTest {
 
     private static final int SEEDS = 8;
@@ -53,7 +54,6 @@ class CacheSwitchTest {
         }
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @EnumSource(names = "DIRECT_INPUTS", mode = EnumSource.Mode.EXCLUDE)
     void disablingOneCacheLeavesItEmptyAndKeepsTheResult(ClaimCache cache) {

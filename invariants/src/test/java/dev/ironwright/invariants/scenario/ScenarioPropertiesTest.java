@@ -127,6 +127,7 @@ class ScenarioPropertiesTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void randomScenarioSurvivesParseAndFormat() {
         Sweeps.forEach(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.explorer.Plan;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class BrokenPaxosLabTest {
         assertEquals(points, outcome.earnedPoints(100));
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"small-quorum, 100", "forgets-vote, 0"})
     void submittedTraceEarnsPointsOnlyForTheBugThatItExposes(

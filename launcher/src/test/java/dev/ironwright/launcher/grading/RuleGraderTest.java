@@ -143,6 +143,7 @@ class RuleGraderTest {
         assertEquals(0, outcome.earnedPoints(1));
     }
 
+    @Tag("integration")
     @Test
     void singleStepCheckFindsABugInOneBranchOfANondeterministicChoice() throws IOException {
         var choice = "oneOf(%s, %s)".formatted(CORRECT_STEP, STEP_THAT_JUMPS_AT_SEVEN);
@@ -171,6 +172,7 @@ class RuleGraderTest {
         assertFalse(outcome.hasPassed());
     }
 
+    @Tag("integration")
     @Test
     void failedRandomWalkShowsItsCounterexampleUnlessTheGradingLevelIsHidden() throws IOException {
         var publicOutcome = grade(WALKS, STEP_THAT_JUMPS_AT_SEVEN);

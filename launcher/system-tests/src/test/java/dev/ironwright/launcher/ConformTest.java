@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+@Tag("integration")
 class ConformTest {
 
     private static final String LONGEST =
@@ -51,7 +52,6 @@ class ConformTest {
         }
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"lock", "two-phase-commit", "lock-ring"})
     void logsOfARealRunConformToTheModel(String model) throws IOException {
@@ -134,7 +134,6 @@ class ConformTest {
         assertEquals(17, Run.of("trace", trace).exit());
     }
 
-    @Tag("integration")
     @Test
     void detectsAHostThatRunsAnotherVersion() throws IOException {
         simulate("lock", "lock:forgets-the-epoch");
@@ -143,7 +142,6 @@ class ConformTest {
         assertTrue(run.json().get("place").getAsString().contains("host2.steps.jsonl:"), run::out);
     }
 
-    @Tag("integration")
     @Test
     void claimsAreCheckedOnLoggedStates() throws IOException {
         simulate("lock:hands-it-to-all");
@@ -152,7 +150,6 @@ class ConformTest {
         assertEquals("violated", run.json().get("verdict").getAsString());
     }
 
-    @Tag("integration")
     @Test
     void logThatReceivesAPacketThatWasNeverSentFailsConformance() throws IOException {
         simulate("two-phase-commit");
@@ -166,7 +163,6 @@ class ConformTest {
     }
 
     /// A server may be stopped before it has written anything.
-    @Tag("integration")
     @Test
     void missingLogOfOneHostIsAcceptedIfAnotherHostLoggedAStep() throws IOException {
         simulate("lock");

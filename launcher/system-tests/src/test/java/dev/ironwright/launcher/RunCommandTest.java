@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Tests the output and errors of the `run` command.
+@Tag("integration")
 class RunCommandTest {
 
     @TempDir Path folder;
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -73,7 +73,6 @@ class RunCommandTest {
         assertTrue(other.unwrappedErr().contains("set.application = own"), other::err);
     }
 
-    @Tag("integration")
     @Test
     void localClusterExecutesCommandsFromStandardInput() throws Exception {
         var launched = CommandProcess.of(List.of("run", "lock", "--for", "1m"));
@@ -85,7 +84,6 @@ class RunCommandTest {
         assertEquals(0, run.exit());
     }
 
-    @Tag("integration")
     @Test
     void durableServerLogsASendToItselfWithoutOtherOutput() throws Exception {
         var source =
@@ -135,7 +133,6 @@ class RunCommandTest {
     }
 
     /// The servers must exit even if the launcher is killed.
-    @Tag("integration")
     @Test
     void serversExitWhenTheLauncherExits() throws Exception {
         var launched =

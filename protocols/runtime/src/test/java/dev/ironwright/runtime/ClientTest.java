@@ -70,6 +70,7 @@ final class ClientTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void tenMegabyteRequestIsEchoedIntact() throws Exception {
         var largeRequest = new byte[10_000_000];

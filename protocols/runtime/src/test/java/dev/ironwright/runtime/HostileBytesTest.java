@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayOutputStream;
@@ -82,6 +83,7 @@ final class HostileBytesTest {
                 });
     }
 
+    @Tag("integration")
     @Test
     void serverKeepsServingAfterConnectionsSendRandomBytes() throws Exception {
         try (var cluster = new LocalCluster(ECHO, 2);

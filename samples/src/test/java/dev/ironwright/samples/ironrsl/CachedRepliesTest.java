@@ -7,6 +7,7 @@ import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.SessionTable;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CachedRepliesTest {
@@ -43,6 +44,7 @@ class CachedRepliesTest {
         assertTrue(cachedLength() > VALUE.length());
     }
 
+    @Tag("integration")
     @Test
     void writeWhoseReplyWasDiscardedIsNotExecutedAgain() {
         var random = Seeds.random(1);

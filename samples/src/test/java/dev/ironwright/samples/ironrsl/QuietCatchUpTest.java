@@ -8,6 +8,7 @@ import dev.ironwright.invariants.scenario.Scenario;
 import dev.ironwright.invariants.scenario.ScenarioReplayer;
 import dev.ironwright.protocols.model.Model;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -63,6 +64,7 @@ class QuietCatchUpTest {
                 Map.of());
     }
 
+    @Tag("integration")
     @Test
     void settingOfEarlierJournalsKeepsTheTimeoutSuspended() throws IOException {
         assertReplays(

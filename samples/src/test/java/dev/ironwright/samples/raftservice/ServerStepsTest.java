@@ -20,6 +20,7 @@ import dev.ironwright.samples.raftservice.RaftMessage.Reply;
 import dev.ironwright.samples.raftservice.RaftMessage.Request;
 import dev.ironwright.samples.raftservice.RaftMessage.RequestPreVote;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -220,6 +221,7 @@ class ServerStepsTest {
         assertEquals(leader.state.log().entriesAfter(2), follower.state.log().entriesAfter(2));
     }
 
+    @Tag("integration")
     @Test
     void transactionRunsOnceEvenAfterItsReplyIsDiscarded() {
         elect(LEADER, FOLLOWER);

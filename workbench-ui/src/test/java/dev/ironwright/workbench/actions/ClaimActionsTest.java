@@ -17,6 +17,7 @@ import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.state.Page;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ class ClaimActionsTest {
         assertEquals(Severity.GOOD, window.pageBanner().get().orElseThrow().severity());
     }
 
+    @Tag("integration")
     @Test
     void claimsLeftUndecidedByAViolationAreCheckedIndividually() {
         open("lock:wrong-witness");

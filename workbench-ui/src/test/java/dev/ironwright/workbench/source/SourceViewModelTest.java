@@ -12,6 +12,7 @@ import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relays;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -266,6 +267,7 @@ class SourceViewModelTest {
         assertEquals(1, models.size());
     }
 
+    @Tag("integration")
     @Test
     void filesBesideTheModelAreListedUnlessTheyBelongToAnotherProtocol() throws IOException {
         open(file.toString());

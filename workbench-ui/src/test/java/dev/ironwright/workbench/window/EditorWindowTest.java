@@ -23,11 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Tests the editor's indentation, completion, renaming, replacement and error markers.
+@Tag("integration")
 class EditorWindowTest {
 
     private static final String EDITOR = ".source .styled-text-area";
 
-    @Tag("integration")
     @Test
     void editorSupportsAutoIndentCompletionRenameReplaceAndErrorMarks(@TempDir Path folder)
             throws IOException {

@@ -18,9 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Checks that a project created from a template compiles and satisfies its claims.
+@Tag("integration")
 class NewProtocolWindowTest {
 
-    @Tag("integration")
     @Test
     void codeForANewProjectCanBeGeneratedIntoASiblingFolder(@TempDir Path folder) {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

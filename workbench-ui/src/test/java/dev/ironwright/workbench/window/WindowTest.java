@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// End-to-end tests of opening, editing and checking models, with screenshots.
+@Tag("integration")
 class WindowTest {
 
     static void awaitValues(OpenWindow window) {
@@ -44,7 +45,6 @@ class WindowTest {
                                 .allMatch(pane -> pane.lookup(".source-line") != null));
     }
 
-    @Tag("integration")
     @Test
     void checkingABuggyPaxosOpensTheTraceAtTheFailingStep() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -116,7 +116,6 @@ class WindowTest {
         assertEquals(last, window.model().trace().selectedStateIndexProperty().get());
     }
 
-    @Tag("integration")
     @Test
     void longSearchCanBePausedAndStopped() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -146,7 +145,6 @@ class WindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void correctModelPassesAndDeselectingAClaimUpdatesTheCommandLine() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -173,7 +171,6 @@ class WindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void keyboardShortcutsEditSaveUndoAndRunAModel(@TempDir Path folder) throws IOException {
         var file = folder.resolve("Relay.java");
@@ -210,7 +207,6 @@ class WindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void bannerAndNoticesStillUpdateAfterGarbageCollection() {
         try (var window = new OpenWindow(Theme.LIGHT, 1000, 800)) {
@@ -248,7 +244,6 @@ class WindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void compileErrorsAreListedWithTheirLocation(@TempDir Path folder) throws IOException {
         var file = folder.resolve("Broken.java");

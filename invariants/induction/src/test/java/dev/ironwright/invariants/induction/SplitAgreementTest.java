@@ -53,6 +53,7 @@ class SplitAgreementTest {
                 .forEach(SplitAgreementTest::assertAgreement);
     }
 
+    @Tag("integration")
     @Test
     void stepsThatUseIndexesAndKeysDoNotAccessAllElements() {
         for (int style = 0; style < 4; style++) {

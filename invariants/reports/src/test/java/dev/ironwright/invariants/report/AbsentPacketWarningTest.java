@@ -9,12 +9,14 @@ import dev.ironwright.invariants.Checker;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+@Tag("integration")
 class AbsentPacketWarningTest {
     private static final String SOURCE =
             """

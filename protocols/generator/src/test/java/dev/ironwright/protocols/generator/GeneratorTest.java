@@ -161,6 +161,7 @@ class GeneratorTest {
         assertTrue(rejection.getMessage().contains("(line 38,col 18)"), rejection::getMessage);
     }
 
+    @Tag("integration")
     @Test
     void generatedProjectDependsOnlyOnItsBundledRuntime() {
         var project = GeneratedModels.of("States").withRuntime();

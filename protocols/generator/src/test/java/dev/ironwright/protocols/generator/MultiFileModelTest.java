@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.protocols.generator.compile.InMemory;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class MultiFileModelTest {
         assertTrue(relay.files().stream().noneMatch(file -> file.text().contains("OneBaton")));
     }
 
+    @Tag("integration")
     @Test
     void longOneLineMethodsAreWrappedToHundredColumns() {
         var project = Generator.generate(Models.load("OneLiners"));

@@ -13,6 +13,7 @@ import dev.ironwright.runtime.disk.DiskJournal;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -148,6 +149,7 @@ final class OperatorFaultsTest {
         return starts;
     }
 
+    @Tag("integration")
     @ParameterizedTest
     @EnumSource
     void failedInstallationNeverStartsEmptyAndCanBeRetried(Fault injectedFault) {

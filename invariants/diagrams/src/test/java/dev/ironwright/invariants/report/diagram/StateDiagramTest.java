@@ -11,6 +11,7 @@ import dev.ironwright.invariants.report.machine.StateMachine.Node;
 import dev.ironwright.invariants.report.machine.TransitionLabel;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
 /// Tests that the elements of a state machine diagram do not overlap.
 class StateDiagramTest {
 
+    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"3, 5", "9, 20", "16, 45", "40, 100"})
     void nodesLabelsAndEdgesDoNotOverlap(int nodes, int edges) {

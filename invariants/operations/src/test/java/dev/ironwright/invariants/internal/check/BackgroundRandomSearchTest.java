@@ -82,6 +82,7 @@ class BackgroundRandomSearchTest {
 
     private final Control control = new Control();
 
+    @Tag("integration")
     @Test
     void deepViolationEndsTheCheckAndIsNotCalledShortest() {
         var result = run(new ModelCheck(journal(40), Plan.DEFAULT), _ -> true);
