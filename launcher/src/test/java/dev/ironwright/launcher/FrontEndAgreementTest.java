@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Tests that the window's view models show the same verdicts and warnings as the terminal.
+@Tag("integration")
 class FrontEndAgreementTest {
 
     private final Threads threads =
@@ -124,7 +125,6 @@ class FrontEndAgreementTest {
                 samples.mutationTesting().reportLinesProperty().get(), Run.of("mutate", modelName));
     }
 
-    @Tag("integration")
     @Test
     void guiAndCommandLineBothRefuseCodeGenerationForAFailingModel(
             @TempDir Path window, @TempDir Path terminal) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 
 /// Tests the `induct` command, which checks whether invariants are inductive.
+@Tag("integration")
 class InductTest {
 
     private static final String[] PROOF = {
@@ -194,7 +195,6 @@ class InductTest {
         assertEquals("unreachable", counterexample.get("reach").getAsString());
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

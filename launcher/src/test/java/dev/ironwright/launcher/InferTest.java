@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Tests `infer` on the built-in protocols, and `induct` on those without domain annotations.
+@Tag("integration")
 class InferTest {
     private static final int MAX_LEMMAS = 25;
 
@@ -106,7 +107,6 @@ class InferTest {
                 runWithPastedLemmas.out() + runWithPastedLemmas.err());
     }
 
-    @Tag("integration")
     @Test
     void printedLemmasCanBePastedIntoTheModel() throws IOException {
         var source = source("lock-server", "LockServer.java");
@@ -132,7 +132,6 @@ class InferTest {
         return Files.writeString(folder.resolve(model + ".java"), text.replace(from, to));
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"Collected, server.state().pending()", "SharedMessages, world.notes()"})
     void lemmasQuantifyOverTheElementsOfCollections(String model, String collection)
@@ -233,7 +232,6 @@ class InferTest {
 
     /// Restricted to its reachable values, a single record would make every true invariant
     /// inductive.
-    @Tag("integration")
     @ParameterizedTest
     @ValueSource(strings = {"induct", "infer"})
     void inductAndInferRejectAStateTypeWithTooManyValues(String command) throws IOException {

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Tests the `mutate` command, which reports the claims that detect each mutant.
+@Tag("integration")
 class MutateTest {
 
     @TempDir private Path folder;
@@ -52,7 +53,6 @@ class MutateTest {
         assertTrue(run.verdict().startsWith("Score: 0 of 1 mutant killed (0%)"), run.out());
     }
 
-    @Tag("integration")
     @Test
     void savedMutantsCanBeGradedAsPerStudentExercises() throws IOException {
         var names = Files.writeString(folder.resolve("students.txt"), "anna\nben\n\ncarol\n");
@@ -127,7 +127,6 @@ class MutateTest {
         assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
     }
 
-    @Tag("integration")
     @Test
     void mutantThatSendsTwiceIsEquivalentOnADuplicatingNetwork() {
         var mutants = mutants(mutate("lock", "--kind", "send", "--format", "json"));
@@ -154,7 +153,6 @@ class MutateTest {
         assertTrue(text.verdict().contains("1 reached a limit (--max-states 30)"), text.out());
     }
 
-    @Tag("integration")
     @Test
     void everyMutantOfTheLockModelIsKilledOrEquivalent() {
         var json = mutate("lock", "--format", "json").json();

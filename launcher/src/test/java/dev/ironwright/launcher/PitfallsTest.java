@@ -15,6 +15,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.PortableInstance;
 import dev.ironwright.workbench.run.Banner;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Ordinary Java that compiles but could give a misleading verdict.
+@Tag("integration")
 class PitfallsTest {
 
     private static final String ASSERT = "assert self.n < 2 : \"never more than 1\";";

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Commands on a model that uses another package, from source or from `--class-path`.
+@Tag("integration")
 class ProjectTest {
 
     private static final String RULES =
@@ -126,7 +127,6 @@ class ProjectTest {
         expect(151, "jar or folder: gone.jar", "check", model, "--class-path", "gone.jar");
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource({
         "acme.core.*, Rules.next",

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Tests `trace --save-as` on the traces of scenarios.
+@Tag("integration")
 class SaveAsTest {
 
     private static final String MODEL =
@@ -122,7 +123,6 @@ class SaveAsTest {
         assertTrue(run.unwrappedErr().contains("U+0378"), run.err());
     }
 
-    @Tag("integration")
     @Test
     void multiPageExportDoesNotOverwriteAnExistingFile() throws IOException {
         var steps = "host0: Tick\n".repeat(340);

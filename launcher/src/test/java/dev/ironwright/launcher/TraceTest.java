@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Tests that `trace` accepts the output of `check --trace` and rejects altered traces.
+@Tag("integration")
 class TraceTest {
 
     @TempDir private Path folder;
@@ -135,7 +136,6 @@ class TraceTest {
         assertTrue(!run.out().contains("Accepted"), run.out());
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"die-hard", "missionaries", "philosophers", "paxos:forgets-vote"})
     void deadlockAndViolationTracesWrittenByCheckReplaySuccessfully(String model) {

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Tests that the lock and Paxos invariants are inductive, and that each lemma is needed.
+@Tag("integration")
 class InductionTest {
 
     private static final Map<String, String> SMALL_RING = Map.of("hosts", "2", "lastEpoch", "3");
@@ -146,7 +147,6 @@ class InductionTest {
         assertEquals("inductive", report.verdict(), () -> failedObligations(report));
     }
 
-    @Tag("integration")
     @Test
     void paxosLemmasDoNotImplyTwoOfTheExtraLemmas() {
         var report =
@@ -196,7 +196,6 @@ class InductionTest {
 
     /// A subset of [#threeAcceptorPaxosProofFailsWithoutAnyOneLemma]. With two acceptors
     /// every quorum contains both, so `VoteWithinPromise` is not needed.
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+@Tag("integration")
 class ImplementationCheckTest {
 
     private static final Bounds SMALL = new Bounds(2, 99, false);
@@ -208,7 +209,6 @@ class ImplementationCheckTest {
         check(Behaviour.CORRECT).replay(file);
     }
 
-    @Tag("integration")
     @Test
     void walksFindABugThatNeedsLargerBounds() {
         var check = check(Behaviour.ASSUMES_TWO_HOSTS);
@@ -222,7 +222,6 @@ class ImplementationCheckTest {
         assertFails(check(new Bounds(1, 99, true), Behaviour.REORDERS)::run, "but the model sends");
     }
 
-    @Tag("integration")
     @Test
     void ignoredFaultsFailOrAreReported() {
         assertFails(check(Behaviour.NO_INJECT)::run, "after 1 step:", "override Driver.inject");

@@ -18,6 +18,7 @@ import java.util.Map;
 
 /// Tests two solutions and the typical mistakes of the lab in which students submit a
 /// counterexample. Seeded bugs of the sample stand in for the students' mutants.
+@Tag("integration")
 class BrokenPaxosLabTest {
 
     private static final Path LAB = Path.of("../course/broken-paxos");
@@ -41,7 +42,6 @@ class BrokenPaxosLabTest {
         assertEquals(points, outcome.earnedPoints(100));
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource({"small-quorum, 100", "forgets-vote, 0"})
     void submittedTraceEarnsPointsOnlyForTheBugThatItExposes(

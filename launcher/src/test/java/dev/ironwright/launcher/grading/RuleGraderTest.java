@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Tests rule checks and walks in a lab as an instructor would write it.
+@Tag("integration")
 class RuleGraderTest {
 
     private static final String PROTOCOL =
@@ -143,7 +144,6 @@ class RuleGraderTest {
         assertEquals(0, outcome.earnedPoints(1));
     }
 
-    @Tag("integration")
     @Test
     void singleStepCheckFindsABugInOneBranchOfANondeterministicChoice() throws IOException {
         var choice = "oneOf(%s, %s)".formatted(CORRECT_STEP, STEP_THAT_JUMPS_AT_SEVEN);
@@ -158,13 +158,11 @@ class RuleGraderTest {
         assertEquals("  state     (count=7)", outcome.detail().getLast());
     }
 
-    @Tag("integration")
     @Test
     void singleStepCheckFailsIfNoSubmittedActionIsEverEnabled() throws IOException {
         assertEquals("unreached", grade(HIDDEN_RULE, "skip(\"open\")").verdict());
     }
 
-    @Tag("integration")
     @Test
     void unfinishedRuleCheckEarnsNoPoints() throws IOException {
         var outcome = grade("hidden: true, rules: [Endless], time: 2s", CORRECT_STEP);
@@ -172,7 +170,6 @@ class RuleGraderTest {
         assertFalse(outcome.hasPassed());
     }
 
-    @Tag("integration")
     @Test
     void failedRandomWalkShowsItsCounterexampleUnlessTheGradingLevelIsHidden() throws IOException {
         var publicOutcome = grade(WALKS, STEP_THAT_JUMPS_AT_SEVEN);

@@ -26,6 +26,7 @@ import java.util.Optional;
 
 /// Checks Viewstamped Replication exhaustively, and reproduces a known bug in the published
 /// protocol.
+@Tag("integration")
 class ViewstampedReplicationTest {
 
     @ParameterizedTest
@@ -64,7 +65,6 @@ class ViewstampedReplicationTest {
         assertEquals(List.of("AskNext"), neverEnabled.map(ActionCoverage::action).toList());
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             textBlock =

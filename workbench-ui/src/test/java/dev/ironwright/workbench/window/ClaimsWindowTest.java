@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// Tests the Claims page with mouse and keyboard input, and saves screenshots.
+@Tag("integration")
 class ClaimsWindowTest {
 
     private static final String TANK =
@@ -67,7 +68,6 @@ class ClaimsWindowTest {
             }
             """;
 
-    @Tag("integration")
     @Test
     void violatedClaimShowsItsExplanationAndOpensItsTrace() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -93,7 +93,6 @@ class ClaimsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void everyClaimThatTheCounterexampleViolatesIsMarkedViolated() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -108,7 +107,6 @@ class ClaimsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void unreachedGoalShowsTheDisabledActionAndClosestTrace(@TempDir Path folder)
             throws IOException {
@@ -155,7 +153,6 @@ class ClaimsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void invalidLivenessProofIsMarkedBrokenAndItsStepsAreShown() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
@@ -174,7 +171,6 @@ class ClaimsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void failedInductionCheckShowsItsCounterexample() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -205,7 +201,6 @@ class ClaimsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void inferredLemmasAreShownAndCanBeInsertedIntoTheSource(@TempDir Path folder)
             throws IOException {
@@ -238,7 +233,6 @@ class ClaimsWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void claimThatHoldsByAssumptionNamesIt(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("Payment.java"), Payments.ASSUMING);

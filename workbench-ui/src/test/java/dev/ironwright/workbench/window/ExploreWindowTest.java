@@ -32,9 +32,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// Tests the Explore page with mouse and keyboard input, and saves screenshots.
+@Tag("integration")
 class ExploreWindowTest {
 
-    @Tag("integration")
     @Test
     void userCanStepUndoAndBranchWithMouseAndKeyboard() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -77,7 +77,6 @@ class ExploreWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void shortestPathToAGoalCanBeSavedAsAScenario(@TempDir Path folder) throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -108,7 +107,6 @@ class ExploreWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void randomStepShortcutTakesAStepAndEnabledActionsPrecedeDisabledOnes() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -192,7 +190,6 @@ class ExploreWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void explorationContinuesFromTheSelectedCounterexampleStep() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
@@ -218,7 +215,6 @@ class ExploreWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void steppingThroughALibraryScenarioShowsItsNotes() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -242,7 +238,6 @@ class ExploreWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void viewChangeScenarioShowsACardPerHostAndViolatesNoClaim() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
@@ -263,7 +258,6 @@ class ExploreWindowTest {
         }
     }
 
-    @Tag("integration")
     @Test
     void refinementViolationShowsTheSpecificationNextToTheTrace() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {

@@ -13,6 +13,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Tests fair steps that only reorder a collection, if the bound `key` is 1000.
+@Tag("integration")
 class ReorderingProofsTest {
     private static final ProofRequest REQUEST =
             ProofRequest.DEFAULT.withLiveness(true).withCounterexampleSearch(false);

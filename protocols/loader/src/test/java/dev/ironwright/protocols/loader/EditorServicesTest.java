@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Tests the editor services: code completion and renaming.
+@Tag("integration")
 class EditorServicesTest {
 
     private static final SourceFile LOG =
@@ -219,7 +220,6 @@ class EditorServicesTest {
                 completions.getFirst().doc().startsWith("Returns a view"), completions::toString);
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
@@ -280,7 +280,6 @@ class EditorServicesTest {
                         && renamedSources.contains("new Host(rest.size())"));
     }
 
-    @Tag("integration")
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',

@@ -38,6 +38,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /// Tests how a check shares its time with a random search, on a clock that runs fast.
+@Tag("integration")
 class BackgroundRandomSearchTest {
 
     /// A log that is too wide to search to the depth of its violation.
@@ -82,7 +83,6 @@ class BackgroundRandomSearchTest {
 
     private final Control control = new Control();
 
-    @Tag("integration")
     @Test
     void deepViolationEndsTheCheckAndIsNotCalledShortest() {
         var result = run(new ModelCheck(journal(40), Plan.DEFAULT), _ -> true);
@@ -109,7 +109,6 @@ class BackgroundRandomSearchTest {
         assertEquals(31, trace.length());
     }
 
-    @Tag("integration")
     @Test
     void unwantedFindingIsNotReported() {
         var result =
@@ -122,7 +121,6 @@ class BackgroundRandomSearchTest {
         assertEquals("holds-within", result.report().verdict().label());
     }
 
-    @Tag("integration")
     @Test
     void deepStepThatHangsIsAnError() {
         var plan = Plan.DEFAULT.withStepTime(Duration.ofSeconds(2));
