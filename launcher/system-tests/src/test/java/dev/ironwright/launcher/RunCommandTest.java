@@ -54,6 +54,19 @@ class RunCommandTest {
     }
 
     @Test
+    void invalidDefaultRequestIsTracedToItsOption() {
+        var model = Path.of(System.getProperty("tests.root"), "samples/tutorial/Tickets.java");
+        var run = Run.of("run", model.toString(), "--local", "1", "--for", "1s");
+        assertTrue(run.out().contains("the client repeats 1=1 (--request)"), run::out);
+        assertTrue(
+                run.out()
+                        .contains(
+                                "change --request, because the request is not valid; write one of:"
+                                        + " Reserve"),
+                run::out);
+    }
+
+    @Test
     void hostMissingFromTheClusterConfigurationIsRejected() throws IOException {
         var file = folder.resolve("cluster.conf");
         Files.writeString(file, "host.host0 = 127.0.0.1:7400\n");

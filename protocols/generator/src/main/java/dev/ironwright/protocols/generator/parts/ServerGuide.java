@@ -113,7 +113,7 @@ record ServerGuide(
         |---|---|
         %s
 
-        To deploy a server, copy the jar, `cluster.conf` and `target/lib`, which must stay beside the jar.
+        To deploy a server, copy the jar and `cluster.conf`, with `target/lib` as `lib` beside the jar.
         The same jar operates the cluster: replace `--host NAME` with a command, or with `--help`.
 
         | command | effect |
