@@ -64,7 +64,7 @@ final class LoadGenerator implements AutoCloseable {
     /// Stores the error message of a failed request in place of the last response. A request
     /// fails if the protocol cannot encode it or the client is closed.
     private synchronized void recordFailure(Throwable failure) {
-        lastResponse = "none; change --request, because " + failure.getMessage();
+        lastResponse = "none; --request failed: " + failure.getMessage();
     }
 
     private synchronized void recordResponse(byte[] response, long latencyNanos) {

@@ -61,7 +61,7 @@ class RunCommandTest {
         assertTrue(
                 run.out()
                         .contains(
-                                "change --request, because the request is not valid; write one of:"
+                                "--request failed: the request is not valid; write one of:"
                                         + " Reserve"),
                 run::out);
     }
