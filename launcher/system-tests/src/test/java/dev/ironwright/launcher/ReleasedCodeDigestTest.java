@@ -70,6 +70,7 @@ class ReleasedCodeDigestTest {
         "iron-rsl, e4b07c3f4a4b7b6c",
         "iron-rsl, d06f35207c4272c4",
         "iron-kv, 40cecb67814a95d1",
+        "iron-kv, 3fd6b9a70d910727",
         "raft-service, b893e7118f843a5b"
     })
     void builtInServiceIsDeclaredCompatibleWithItsReleasedCode(
