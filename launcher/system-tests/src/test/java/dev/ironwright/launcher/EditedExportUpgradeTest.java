@@ -42,6 +42,7 @@ import java.util.zip.GZIPInputStream;
 @Tag("integration")
 class EditedExportUpgradeTest {
     private static final String COMMENT = "// Reviewed.";
+    private static final String LATEST_RELEASE = "cee13771";
     private static final String REPLICA = "src/main/java/ironrsl/Replica.java";
     private static final Map<String, String> TEXTS_BY_DIGEST = new HashMap<>();
     private static final Map<String, List<String>> MANIFESTS = new TreeMap<>();
@@ -74,6 +75,14 @@ class EditedExportUpgradeTest {
 
     static Set<String> exports() {
         return MANIFESTS.keySet();
+    }
+
+    static List<String> latestExports() {
+        return exports().stream().filter(export -> export.startsWith(LATEST_RELEASE)).toList();
+    }
+
+    static List<String> earlierExports() {
+        return exports().stream().filter(export -> !export.startsWith(LATEST_RELEASE)).toList();
     }
 
     /// Writes a released export, with the edit applied to every file.
@@ -130,16 +139,22 @@ class EditedExportUpgradeTest {
                 });
     }
 
-    /// The copies are user code that calls every helper by its earlier name.
-    @Tag("long")
+    /// The copies are user code that calls every helper by its earlier name and signature.
     @ParameterizedTest
-    @MethodSource("exports")
+    @MethodSource("latestExports")
     void copiesOfAllMethodsStillCompile(String export) throws IOException {
         restore(export, EditedExportUpgradeTest::withCopiedMethods);
         var project = currentProject(export);
         var sources = KeptEdits.in(folder, project).files().in(project).sources();
         assertTrue(sources.toString().contains("initialCopy("));
         assertEquals(List.of(), InMemory.compile(sources).errors());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("earlierExports")
+    void copiesFromEarlierReleasesStillCompile(String export) throws IOException {
+        copiesOfAllMethodsStillCompile(export);
     }
 
     private static String withCopiedMethods(String text) {
