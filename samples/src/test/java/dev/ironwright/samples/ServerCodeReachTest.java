@@ -32,7 +32,7 @@ class ServerCodeReachTest {
                     iron-rsl:full-tables     ~ return new Answered(this, new Reply(client, ~ true
                     iron-rsl:full-tables     ~ return quota.allows(values, ~ !quota.allows(values, ((KeyValue) stateAndResponse.state()).values())
                     iron-rsl:full-tables     ~ if (storedReply == null) next = ~ !sessionTable(next).evictions().isEmpty()
-                    iron-kv:full-store       ~ return Optional.of( rejection.isPresent() ~ rejection.isPresent()
+                    iron-kv:full-store       ~ var sender = rejection.isPresent() ~ rejection.isPresent()
                     iron-kv:string-keys      ~ var map = self.delegationMap().withOwner(delegate ~ !delegate.table().strings().isEmpty()
                     iron-kv:large-replies    ~ return total <= MAX_TOTAL_CHARS; ~ total > MAX_TOTAL_CHARS
                     raft-service:full-tables ~ if (next.size() > sessions.size()) ~ !sessionTable(next).evictions().isEmpty()
