@@ -211,10 +211,30 @@ class EditedExportUpgradeTest {
         replace(server, "HostCode {", "HostCode { " + COMMENT);
         replace(server, "\n", "\r\n");
         var project = GeneratedSamples.of("iron-rsl");
-        KeptEdits.in(folder, project).write(project, folder);
+        Files.writeString(folder.resolve(server + ".orig"), "");
+        var backupNames = KeptEdits.in(folder, project).write(project, folder);
+        assertEquals("IronRslServer.java.orig.orig", backupNames.get(server));
         assertTrue(read(server).contains("joinsSuspicion=true"));
         assertTrue(read(server).contains("application=key_value"));
         assertTrue(read(server).contains(COMMENT + "\r\n"));
+    }
+
+    /// The edit hides the correction that makes the quota count bytes.
+    @Test
+    void conflictQualifiesTheVerdictOfLaterExports() throws IOException {
+        restore("cee13771/iron-kv", text -> text);
+        var table = "src/main/java/ironkv/Hashtable.java";
+        replace(table, "KeyValueTable.sizeOf(strings)", "text");
+        replace(
+                table,
+                "long bytes() {",
+                "long bytes() { long text = KeyValueTable.sizeOf(strings);");
+        for (var run : List.of(keep("iron-kv"), keep("iron-kv"))) {
+            var report = run.out().replaceAll("\\s+", " ");
+            assertEquals(0, run.exit(), report + run.err());
+            assertTrue(report.contains("your version of ironkv.Hashtable.bytes lacks"), report);
+            assertTrue(report.contains("may differ, because of 1 upgrade conflict."), report);
+        }
     }
 
     @Test
@@ -226,6 +246,7 @@ class EditedExportUpgradeTest {
         var run = keep("paxos");
         assertEquals(17, run.exit());
         assertTrue(run.out().contains("Step: StartBallot"), run.out());
+        assertTrue(run.out().contains(proposer), run.out());
         assertEquals(edited, read(proposer));
         assertFalse(Files.exists(folder.resolve(proposer + ".orig")));
     }

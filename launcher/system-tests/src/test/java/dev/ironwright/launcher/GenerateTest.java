@@ -132,6 +132,7 @@ class GenerateTest {
         var run = Run.of("generate", "iron-rsl", "--out", folder.toString(), "--keep");
         assertEquals(17, run.exit(), run.out());
         assertTrue(run.verdict().startsWith("Different: "), run.out());
+        assertTrue(run.out().contains("The first difference"), run.out());
     }
 
     /// A handwritten lock host whose state is one number, negative while it holds the lock.

@@ -109,13 +109,17 @@ public record KeptEdits(
 
     /// Writes the project and the updated files. Each of these is first copied to `NAME.orig`.
     ///
+    /// @return the name of each updated file's backup, by path
     /// @throws GenerationException as [GeneratedProject#writeTo(Path)] does
-    public void write(GeneratedProject project, Path folder) {
+    public Map<String, String> write(GeneratedProject project, Path folder) {
         project.writeTo(folder, files);
-        updatedTexts.forEach((path, text) -> replaceWithBackup(folder.resolve(path), text));
+        var backupNames = new TreeMap<String, String>();
+        updatedTexts.forEach((path, text) ->
+                backupNames.put(path, replaceWithBackup(folder.resolve(path), text)));
+        return backupNames;
     }
 
-    private static void replaceWithBackup(Path file, String text) {
+    private static String replaceWithBackup(Path file, String text) {
         var backup = file;
         do {
             backup = backup.resolveSibling(backup.getFileName() + ".orig");
@@ -124,6 +128,7 @@ public record KeptEdits(
             Files.copy(file, backup);
             boolean usesCrLf = Files.readString(file, StandardCharsets.ISO_8859_1).contains("\r\n");
             ProjectWriter.writeAtomically(file, usesCrLf ? text.replace("\n", "\r\n") : text);
+            return backup.getFileName().toString();
         } catch (IOException e) {
             throw new GenerationException(
                     "cannot update %s: %s; check the permissions and free space"

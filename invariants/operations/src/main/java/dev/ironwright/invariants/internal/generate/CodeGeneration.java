@@ -109,8 +109,7 @@ public record CodeGeneration(
                 new ModelCheck(instance, modelCheck.searchPlan().withDeadlock(false).withAllCells())
                         .run(control, listener);
         var report = search.report();
-        var document = new GenerationDocument(report, editedFiles);
-        edits.conflicts().forEach(name -> document.addNote(conflictWarning(name)));
+        var document = new GenerationDocument(report, edits);
         if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
             return document.modelErrorResult(error, loadedModel.sources());
         }
@@ -267,15 +266,6 @@ public record CodeGeneration(
                 comparedStepCount);
     }
 
-    private static Sentence conflictWarning(String declarationName) {
-        return Sentence.caution(
-                "Warning: ",
-                "your edit of "
-                        + declarationName
-                        + " conflicts with a change in this release, which was not applied. Compare"
-                        + " it with an export to another folder.");
-    }
-
     private void writeProject(
             GeneratedProject project, KeptEdits edits, GenerationDocument document) {
         RenamedExport.warnings(
@@ -287,7 +277,7 @@ public record CodeGeneration(
         if (outputOptions.overwritesFiles) {
             project.replaceIn(outputOptions.folder);
         } else {
-            edits.write(project, outputOptions.folder);
+            var backupNames = edits.write(project, outputOptions.folder);
             for (var path : edits.files().paths()) {
                 if (path.startsWith(ModelSourceCopy.FOLDER)) {
                     document.addNote(
@@ -298,9 +288,9 @@ public record CodeGeneration(
                                             + " Delete it and generate again."));
                 }
             }
-            for (var path : edits.updatedTexts().keySet()) {
-                document.addNote(
-                        new Sentence(Severity.NEUTRAL, "merged: ", path + " (backup in .orig)"));
+            for (var backup : backupNames.entrySet()) {
+                var text = "%s (backup in %s)".formatted(backup.getKey(), backup.getValue());
+                document.addNote(new Sentence(Severity.NEUTRAL, "merged: ", text));
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.internal.generate;
 
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.Multimaps;
 
 import dev.ironwright.explorer.Report;
@@ -25,6 +26,7 @@ import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.HandWritten;
+import dev.ironwright.protocols.generator.KeptEdits;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
@@ -38,10 +40,14 @@ import java.util.Optional;
 /// Builds the report of code generation: the model's verdict, and whether the code matches it.
 final class GenerationDocument {
 
+    /// The number of characters to show on each side of a difference.
+    private static final int EXCERPT_RADIUS = 36;
+
     private final DocumentBuilder out = new DocumentBuilder();
     private final List<Sentence> warnings = new ArrayList<>();
     private final Report report;
     private final HandWritten editedFiles;
+    private final int conflictCount;
     private final Optional<TitledTrace> counterexample;
     private Optional<Sentence> missingServer = Optional.empty();
     private Optional<WrittenProject> writtenProject = Optional.empty();
@@ -49,11 +55,23 @@ final class GenerationDocument {
     private Optional<ServerTrial> trial = Optional.empty();
     private ClaimEvidence evidence = ClaimEvidence.NONE;
 
-    GenerationDocument(Report report, HandWritten editedFiles) {
+    GenerationDocument(Report report, KeptEdits edits) {
         this.report = report;
-        this.editedFiles = editedFiles;
+        editedFiles = edits.files();
+        conflictCount = edits.conflicts().size();
+        edits.conflicts().forEach(name -> warnings.add(conflictWarning(name)));
         counterexample = TitledTrace.of(report.instance(), report.verdict());
         SearchStatistics.addStatistics(report, out);
+    }
+
+    private static Sentence conflictWarning(String declarationName) {
+        return Sentence.caution(
+                "Warning: ",
+                "your version of "
+                        + declarationName
+                        + " lacks a change that an upgrade made to it. Export to another folder,"
+                        + " merge the two by hand, and delete the \"Upgrade conflict\" comment in"
+                        + " your file.");
     }
 
     void addNote(Sentence note) {
@@ -236,9 +254,15 @@ final class GenerationDocument {
                                 formatCount(comparisonCounts.messages(), "message"));
         var remedy =
                 isViolated ? " The model fails its check: fix it before you deploy this code." : "";
+        boolean hasConflicts = conflictCount > 0;
+        if (hasConflicts) {
+            text +=
+                    " Other steps may differ, because of %s."
+                            .formatted(formatCount(conflictCount, "upgrade conflict"));
+        }
         var match =
                 new Sentence(
-                        isViolated ? Severity.CAUTION : verdictSentence.severity(),
+                        isViolated || hasConflicts ? Severity.CAUTION : verdictSentence.severity(),
                         "Code matches: ",
                         text + remedy);
         var conclusion = new ArrayList<>(List.of(match, verdictSentence));
@@ -269,6 +293,11 @@ final class GenerationDocument {
             out.addDetail("model:     " + mismatch.expected());
             out.addDetail((editedFiles.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
         }
+        mismatches.first().stream().findFirst().ifPresent(this::addFirstDifference);
+        if (!editedFiles.isEmpty()) {
+            out.addText("Correct these edited files, or delete one to generate it again:");
+            editedFiles.paths().forEach(out::addCode);
+        }
         if (!constantComparisons.isEmpty()) {
             out.addText(
                     "Possible cause: == and != compare a constant by identity in the model, but by"
@@ -282,6 +311,23 @@ final class GenerationDocument {
                         .formatted(
                                 formatCount(mismatches.differing(), "result"),
                                 formatCount(mismatches.counts().cells(), "host step")));
+    }
+
+    /// Locates the difference between outcomes that are too long to compare by eye.
+    private void addFirstDifference(Conformance.Mismatch mismatch) {
+        int offset = Strings.commonPrefix(mismatch.expected(), mismatch.got()).length();
+        if (offset > 2 * EXCERPT_RADIUS) {
+            out.addText("The first difference, in the model and in the code:");
+            out.addCode(excerpt(mismatch.expected(), offset));
+            out.addCode(excerpt(mismatch.got(), offset));
+        }
+    }
+
+    private static String excerpt(String text, int offset) {
+        int end = Math.min(text.length(), offset + EXCERPT_RADIUS);
+        return "…"
+                + text.substring(offset - EXCERPT_RADIUS, end)
+                + (end < text.length() ? "…" : "");
     }
 
     GenerationResult uncompilableResult(List<String> compileErrors) {

@@ -14,8 +14,7 @@ import java.util.TreeSet;
 /// A user's edits of generated Java files, merged into the current version of those files.
 ///
 /// @param files the merged text, by path; omits the files with syntax errors
-/// @param conflicts the declarations that keep the user's version and lack a later change
-public record ProjectMerge(Map<String, String> files, Set<String> conflicts) {
+public record ProjectMerge(Map<String, String> files) {
 
     /// Merges three versions of a project, each given as texts by path.
     ///
@@ -44,7 +43,7 @@ public record ProjectMerge(Map<String, String> files, Set<String> conflicts) {
         var originalProject = new TreeMap<>(validFiles);
         originalProject.putAll(originals);
         var renamedOriginals = renamings.applyTo(originalProject);
-        var result = new ProjectMerge(renamings.applyTo(validFiles), new TreeSet<>());
+        var result = new ProjectMerge(renamings.applyTo(validFiles));
         var versions = new ArrayList<Versions>();
         updatedFiles.forEach((path, file) ->
                 versions.add(
@@ -55,6 +54,14 @@ public record ProjectMerge(Map<String, String> files, Set<String> conflicts) {
                                 file)));
         result.mergeAll(versions, current);
         return result;
+    }
+
+    /// Returns the declarations that keep the user's version and lack a later change, including
+    /// those that an earlier merge recorded.
+    public Set<String> conflicts() {
+        var names = new TreeSet<String>();
+        files.values().forEach(text -> names.addAll(ConflictComments.namesIn(text)));
+        return names;
     }
 
     private record Versions(
@@ -72,10 +79,11 @@ public record ProjectMerge(Map<String, String> files, Set<String> conflicts) {
             previousCount = neededNames.size();
             var neededMembers = Set.copyOf(neededNames.values());
             for (var file : versions) {
+                var conflicts = new TreeSet<String>();
                 var merge = new FileMerge(neededMembers, neededNames.get(file.path), conflicts);
-                files.put(
-                        file.path,
-                        merge.merge(file.current.name(), file.original, file.edited, file.current));
+                var text =
+                        merge.merge(file.current.name(), file.original, file.edited, file.current);
+                files.put(file.path, ConflictComments.addTo(text, conflicts));
             }
             files.forEach((path, text) ->
                     neededNames.putAll(path, addedTokens(current.getOrDefault(path, ""), text)));

@@ -12,6 +12,8 @@ import java.util.Set;
 /// Merges edits of a class with changes that the generator made to it.
 class ProjectMergeTest {
     private static final String PATH = "src/main/java/p/A.java";
+    private static final String CONFLICT_COMMENT =
+            "// Upgrade conflict in p.A.f: merge it with a new export, then delete this comment.\n";
 
     private static Map<String, String> project(String members) {
         return Map.of(PATH, "package p;\nclass A { " + members + " }\n");
@@ -38,7 +40,7 @@ class ProjectMergeTest {
     void bothChangesAreApplied(
             String title, String original, String edited, String current, String expected) {
         assertEquals(
-                new ProjectMerge(project(expected), Set.of()),
+                new ProjectMerge(project(expected)),
                 ProjectMerge.of(project(original), project(edited), project(current)),
                 title);
     }
@@ -56,10 +58,20 @@ class ProjectMergeTest {
                     """)
     void conflictKeepsTheEditAndIsReported(
             String title, String original, String edited, String current) {
-        assertEquals(
-                new ProjectMerge(project(edited), Set.of("p.A.f")),
-                ProjectMerge.of(project(original), project(edited), project(current)),
-                title);
+        var merge = ProjectMerge.of(project(original), project(edited), project(current));
+        assertEquals(Set.of("p.A.f"), merge.conflicts(), title);
+        assertEquals(Map.of(PATH, CONFLICT_COMMENT + project(edited).get(PATH)), merge.files());
+    }
+
+    @Test
+    void conflictIsReportedUntilItsCommentIsDeleted() {
+        var edited = project("int f = 2;");
+        var current = project("int f = 3;");
+        var merged = ProjectMerge.of(project("int f = 1;"), edited, current).files();
+
+        assertEquals(Set.of("p.A.f"), ProjectMerge.of(current, merged, current).conflicts());
+        assertEquals(merged, ProjectMerge.of(current, merged, project("int f = 4;")).files());
+        assertEquals(Set.of(), ProjectMerge.of(current, edited, current).conflicts());
     }
 
     @Test
