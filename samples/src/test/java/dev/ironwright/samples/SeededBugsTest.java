@@ -139,6 +139,16 @@ abstract class SeededBugsTest {
                                 .map(variant -> entry.name() + ":" + variant.name()));
     }
 
+    /// Returns the variants that are searched only in the long tests, or not at all.
+    static Stream<String> slowVariants() {
+        var small = all().filter(modelName -> !LARGE.contains(modelName)).collect(toImmutableSet());
+        return Library.builtIn().entries().stream()
+                .flatMap(entry ->
+                        entry.variants().stream()
+                                .map(variant -> entry.name() + ":" + variant.name()))
+                .filter(modelName -> !small.contains(modelName));
+    }
+
     /// Returns whether the variant belongs to IronRSL or IronKV, which have half of all
     /// variants.
     static boolean isIronFleetVariant(String modelName) {

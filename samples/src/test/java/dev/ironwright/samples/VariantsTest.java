@@ -10,6 +10,7 @@ import dev.ironwright.protocols.loader.Loader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,14 @@ class VariantsTest extends SeededBugsTest {
     @Override
     Stream<String> variants() {
         return all().filter(modelName -> !isIronFleetVariant(modelName));
+    }
+
+    /// An edit of a sample can break the patch of a variant.
+    @Tag("integration")
+    @ParameterizedTest
+    @MethodSource("slowVariants")
+    void slowVariantLoads(String modelName) {
+        assertEquals(List.of(), Loader.load(modelName).warnings());
     }
 
     /// Each bug violates the protocol's main claim when the lemmas are not checked.
