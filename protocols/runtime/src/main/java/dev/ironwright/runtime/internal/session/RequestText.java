@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,15 +61,24 @@ public final class RequestText {
                 values[i] = JsonValues.parse(words.get(i), components[i].getGenericType());
             } catch (JsonParseException | IllegalArgumentException e) {
                 throw new IllegalArgumentException(
-                        "%s is not a valid %s; write a JSON value of the type %s"
+                        "%s is not a valid %s; write %s"
                                 .formatted(
                                         words.get(i),
                                         components[i].getName(),
-                                        components[i].getType().getSimpleName()),
+                                        describe(components[i].getType())),
                         e);
             }
         }
         return construct(type, 1, values);
+    }
+
+    private static String describe(Class<?> type) {
+        return type.isEnum()
+                ? "one of "
+                        + Arrays.stream(type.getEnumConstants())
+                                .map(it -> ((Enum<?>) it).name())
+                                .toList()
+                : "a JSON value of the type " + type.getSimpleName();
     }
 
     private static String usage(List<Class<?>> types) {

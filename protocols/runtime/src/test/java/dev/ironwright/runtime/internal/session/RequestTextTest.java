@@ -56,6 +56,17 @@ class RequestTextTest {
                 errorOf("Put k null yes"));
     }
 
+    @Test
+    void errorListsTheConstantsOfAnEnum() {
+        record Scale(int id, Unit unit) {}
+
+        var error =
+                assertThrows(
+                        IllegalArgumentException.class,
+                        () -> RequestText.parse("Scale INCH", Scale.class));
+        assertEquals("INCH is not a valid unit; write one of [POINT]", error.getMessage());
+    }
+
     private static String errorOf(String text) {
         return assertThrows(
                         IllegalArgumentException.class,
