@@ -112,9 +112,19 @@ class EditedExportUpgradeTest {
         return GeneratedSamples.of(export.substring(export.indexOf('/') + 1));
     }
 
-    private Run keep(String sample) {
-        return Run.of(
-                "generate", sample, "--out", folder.toString(), "--keep", "--max-states", "200");
+    private Run keep(String sample, String... options) {
+        var arguments =
+                new ArrayList<>(
+                        List.of(
+                                "generate",
+                                sample,
+                                "--out",
+                                folder.toString(),
+                                "--keep",
+                                "--max-states",
+                                "200"));
+        arguments.addAll(List.of(options));
+        return Run.of(arguments.toArray(String[]::new));
     }
 
     private static List<String> tokens(String text) {
@@ -232,9 +242,23 @@ class EditedExportUpgradeTest {
         for (var run : List.of(keep("iron-kv"), keep("iron-kv"))) {
             var report = run.out().replaceAll("\\s+", " ");
             assertEquals(0, run.exit(), report + run.err());
-            assertTrue(report.contains("your version of ironkv.Hashtable.bytes lacks"), report);
+            assertTrue(report.contains("your version of ironkv.Hashtable.bytes conflicts"), report);
             assertTrue(report.contains("may differ, because of 1 upgrade conflict."), report);
         }
+        var required = keep("iron-kv", "--require", "holds");
+        assertEquals(19, required.exit());
+        assertTrue(required.out().contains("An upgrade conflict is unresolved."), required.out());
+    }
+
+    @Test
+    void mergeThatDoesNotCompileIsExplained() throws IOException {
+        restore("512aa1d0/paxos", text -> text);
+        var proposer = "src/main/java/paxos/Proposer.java";
+        replace(proposer, "new Prepare(next)", "new Prepare(missing)");
+        var run = keep("paxos");
+        assertEquals(17, run.exit());
+        assertTrue(run.out().contains("These errors refer to the merge"), run.out());
+        assertTrue(run.out().contains("move a file away"), run.out());
     }
 
     @Test

@@ -126,6 +126,14 @@ public record CodeGeneration(
                         new ServerCoverage(loadedModel, instance, project, editedFiles));
         document.addVerification(verification, evidence);
         var shortfalls = verification.shortfalls(claimOptions.requirement);
+        if (claimOptions.requirement != Verification.Requirement.NONE
+                && !edits.conflicts().isEmpty()) {
+            shortfalls =
+                    Values.append(
+                            shortfalls,
+                            "An upgrade conflict is unresolved. After merging, delete its"
+                                    + " comment.");
+        }
         if (!shortfalls.isEmpty()) {
             return document.unverifiedResult(shortfalls);
         }

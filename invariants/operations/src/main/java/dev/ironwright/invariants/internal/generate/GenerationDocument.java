@@ -47,7 +47,7 @@ final class GenerationDocument {
     private final List<Sentence> warnings = new ArrayList<>();
     private final Report report;
     private final HandWritten editedFiles;
-    private final int conflictCount;
+    private final KeptEdits edits;
     private final Optional<TitledTrace> counterexample;
     private Optional<Sentence> missingServer = Optional.empty();
     private Optional<WrittenProject> writtenProject = Optional.empty();
@@ -58,7 +58,7 @@ final class GenerationDocument {
     GenerationDocument(Report report, KeptEdits edits) {
         this.report = report;
         editedFiles = edits.files();
-        conflictCount = edits.conflicts().size();
+        this.edits = edits;
         edits.conflicts().forEach(name -> warnings.add(conflictWarning(name)));
         counterexample = TitledTrace.of(report.instance(), report.verdict());
         SearchStatistics.addStatistics(report, out);
@@ -69,9 +69,8 @@ final class GenerationDocument {
                 "Warning: ",
                 "your version of "
                         + declarationName
-                        + " lacks a change that an upgrade made to it. Export to another folder,"
-                        + " merge the two by hand, and delete the \"Upgrade conflict\" comment in"
-                        + " your file.");
+                        + " conflicts with an upgrade, so it may lack a correction. Export to"
+                        + " another folder, and merge the new version into yours.");
     }
 
     void addNote(Sentence note) {
@@ -254,10 +253,11 @@ final class GenerationDocument {
                                 formatCount(comparisonCounts.messages(), "message"));
         var remedy =
                 isViolated ? " The model fails its check: fix it before you deploy this code." : "";
+        int conflictCount = edits.conflicts().size();
         boolean hasConflicts = conflictCount > 0;
         if (hasConflicts) {
             text +=
-                    " Other steps may differ, because of %s."
+                    " Other steps may differ, because of %s. After merging, delete each \"Upgrade conflict\" comment."
                             .formatted(formatCount(conflictCount, "upgrade conflict"));
         }
         var match =
@@ -294,10 +294,7 @@ final class GenerationDocument {
             out.addDetail((editedFiles.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
         }
         mismatches.first().stream().findFirst().ifPresent(this::addFirstDifference);
-        if (!editedFiles.isEmpty()) {
-            out.addText("Correct these edited files, or delete one to generate it again:");
-            editedFiles.paths().forEach(out::addCode);
-        }
+        addEditedSources();
         if (!constantComparisons.isEmpty()) {
             out.addText(
                     "Possible cause: == and != compare a constant by identity in the model, but by"
@@ -311,6 +308,14 @@ final class GenerationDocument {
                         .formatted(
                                 formatCount(mismatches.differing(), "result"),
                                 formatCount(mismatches.counts().cells(), "host step")));
+    }
+
+    private void addEditedSources() {
+        var paths = Values.filter(editedFiles.paths(), path -> path.endsWith(".java"));
+        if (!paths.isEmpty()) {
+            out.addText("Correct your edits, or move a file away to have it regenerated:");
+            paths.forEach(out::addCode);
+        }
     }
 
     /// Locates the difference between outcomes that are too long to compare by eye.
@@ -332,6 +337,12 @@ final class GenerationDocument {
 
     GenerationResult uncompilableResult(List<String> compileErrors) {
         compileErrors.forEach(out::addCode);
+        if (!edits.updatedTexts().isEmpty()) {
+            out.addText(
+                    "These errors refer to the merge of your edits with an upgrade, which was not"
+                            + " written.");
+        }
+        addEditedSources();
         return rejectedResult(
                 "Does not compile: ",
                 editedFiles.isEmpty() ? "this is a bug in the generator; " : "");
