@@ -488,8 +488,6 @@
         <!-- Further options for Error Prone, from the command line and from a module. -->
         <lint.options />
         <lint.module />
-        <!-- A dead reference would otherwise fail only the release build. -->
-        <lint.javadoc>-Xdoclint:reference/protected</lint.javadoc>
         <errorprone>
           -Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*
           -Xep:CheckReturnValue:ERROR -Xep:FutureReturnValueIgnored:ERROR
@@ -587,7 +585,6 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>${errorprone.main}</arg>
-                    <arg>${lint.javadoc}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

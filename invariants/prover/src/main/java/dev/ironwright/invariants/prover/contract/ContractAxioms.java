@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The axioms that state one [Contract].
+/// The axioms that state one [dev.ironwright.protocols.Contract].
 ///
 /// Components that consist of scalars become quantified variables. A collection or a sealed value
 /// cannot, so it must be an argument of one opaque call, and the contract is translated again for
