@@ -131,8 +131,8 @@ public record CodeGeneration(
             shortfalls =
                     Values.append(
                             shortfalls,
-                            "An upgrade conflict is unresolved. After merging, delete its"
-                                    + " comment.");
+                            "An upgrade conflict is unresolved. Run once without --require, merge"
+                                + " the new version, and delete the \"Upgrade conflict\" comment.");
         }
         if (!shortfalls.isEmpty()) {
             return document.unverifiedResult(shortfalls);
