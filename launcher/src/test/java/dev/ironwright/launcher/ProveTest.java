@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Tests the options, output and exit codes of the `prove` command.
-@Tag("integration")
 class ProveTest {
 
     /// `WithinCapacity` holds only up to the maximum of `limit`.
@@ -73,6 +72,7 @@ class ProveTest {
         return Run.of(arguments.toArray(String[]::new));
     }
 
+    @Tag("integration")
     @Test
     void maximumIsAssumedOnlyOnRequestAndIsThenPartOfTheVerdict() throws IOException {
         var unrestrictedRun = prove(TURNSTILE, "--seed 1");
@@ -115,6 +115,7 @@ class ProveTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void falseAndVacuousClaimsReachTheVerdictAndTheJson() throws IOException {
         var source =
@@ -130,6 +131,7 @@ class ProveTest {
         assertTrue(message.contains("NeverNegative held only vacuously"), message);
     }
 
+    @Tag("integration")
     @Test
     void propertyMayNameAProofOnlyClaimEvenIfTheModelHasNoOtherKind() throws IOException {
         var source = TURNSTILE.replaceAll("record (NeverNegative|WithinCapacity)", "@ProofOnly $0");
@@ -140,6 +142,7 @@ class ProveTest {
         assertEquals(0, violatedRun.exit(), violatedRun.toString());
     }
 
+    @Tag("integration")
     @Test
     void violationBeyondTheDefaultBoundsHasATraceAndExitsWith16() throws IOException {
         var source = TURNSTILE.replace(", max = 3", "");
@@ -170,6 +173,7 @@ class ProveTest {
         assertEquals(21, jsonRun.json().getAsJsonObject("unsupported").get("line").getAsInt());
     }
 
+    @Tag("integration")
     @Test
     void expiredTimeLimitExitsWith78() throws IOException {
         var run = prove(TURNSTILE, "--keep-maximum limit --max-time 1ms");
@@ -194,6 +198,7 @@ class ProveTest {
         assertTrue(run.unwrappedErr().contains(expectedMessage), run.err());
     }
 
+    @Tag("integration")
     @Test
     void proofRepeatsTheWarningsOfACheck() throws IOException {
         var source =
@@ -212,6 +217,7 @@ class ProveTest {
         assertEquals(2, prove(source, "--format json").json().getAsJsonArray("warnings").size());
     }
 
+    @Tag("integration")
     @Test
     void secondEmissionReplacesTheFirstAndKeepsOtherFiles() throws IOException {
         var queries = Files.createDirectory(folder.resolve("queries"));
@@ -235,6 +241,7 @@ class ProveTest {
         assertEquals("{}", Files.readString(ownIndex));
     }
 
+    @Tag("integration")
     @Test
     void resultWithAssumedLemmasIsConditional() throws IOException {
         var run = prove(TURNSTILE, "--keep-maximum limit --property NeverNegative --assume-lemmas");
@@ -243,6 +250,7 @@ class ProveTest {
         assertFalse(run.out().contains("Proved"), run::out);
     }
 
+    @Tag("integration")
     @Test
     void searchesCheckProofOnlyClaimsOnRequest() throws IOException {
         var source =
@@ -284,6 +292,7 @@ class ProveTest {
                         .isPresent());
     }
 
+    @Tag("integration")
     @Test
     void provedLemmaThatTheBoundsDisableHasAWarning() throws IOException {
         var source =

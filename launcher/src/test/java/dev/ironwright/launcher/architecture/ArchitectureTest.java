@@ -22,7 +22,6 @@ import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.mutator.Mutator;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,7 +33,6 @@ import java.util.EnumSet;
 import java.util.Locale;
 
 /// Enforces the allowed dependencies between modules and packages.
-@Tag("integration")
 class ArchitectureTest {
     /// A module and the modules that it may use. If its folder has sources, its rules must
     /// match at least one class, so that no rule holds vacuously.

@@ -35,7 +35,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Uses the generated classes `BankNode` and `BankClient` through reflection.
-@Tag("integration")
 class EmbeddedNodeTest {
 
     @TempDir private static Path classes;
@@ -119,6 +118,7 @@ class EmbeddedNodeTest {
     }
 
     /// A copy of a running node's directory is what a crash at that moment leaves.
+    @Tag("integration")
     @Test
     void reportedStatesAndCompletedActionsSurviveACrash() throws Exception {
         var node = startAlone();
@@ -143,6 +143,7 @@ class EmbeddedNodeTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void blockedOrThrowingListenerStallsNothing() throws Exception {
         var node = startAlone();
@@ -180,6 +181,7 @@ class EmbeddedNodeTest {
         assertEquals(List.of(0), cancelled);
     }
 
+    @Tag("integration")
     @Test
     void applicationCannotChangeTheHostsState() throws Exception {
         try (var node = startAlone()) {
@@ -191,6 +193,7 @@ class EmbeddedNodeTest {
         assertEquals("Skipped[reason=is a duplicate]", deposit(node, 1, "note").get().toString());
     }
 
+    @Tag("integration")
     @Test
     void leadershipNeedsAMajorityAndFollowsTheTerm() throws Exception {
         var config = BankCluster.writeConfiguration(folder, 2);
@@ -224,6 +227,7 @@ class EmbeddedNodeTest {
         assertInstanceOf(RequestFailedException.class, failure);
     }
 
+    @Tag("integration")
     @Test
     void nullArgumentIsNamed() throws Exception {
         var node = startAlone();
@@ -236,6 +240,7 @@ class EmbeddedNodeTest {
         assertEquals("java.lang.NullPointerException: numbers", request.getMessage());
     }
 
+    @Tag("integration")
     @Test
     void modelMayUseTheNamesOfTheGeneratedClassesAndTheirLibraries() throws Exception {
         var names =
@@ -270,6 +275,7 @@ class EmbeddedNodeTest {
         }
     }
 
+    @Tag("integration")
     @Test
     void unknownHostIsRejected() throws IOException {
         var config = BankCluster.writeConfiguration(folder, 1);
