@@ -38,13 +38,14 @@ class ExpectedReportsTest {
                     simulate   | simulate lock:announces-the-next --seed 1 --walks 100
                     estimate   | estimate lock --max-time 5m
                     induct     | induct lock --set hosts=2 --set lastEpoch=2 --invariant MutualExclusion
+                    prove      | prove lock-server
                     mutate     | mutate lock --limit 2 --max-states 50 --property MutualExclusion
                     generate   | generate lock:announces-the-next
                     """)
     void textReportMatchesGoldenFile(String name, String command, @TempDir Path folder)
             throws IOException {
         var arguments = new ArrayList<>(List.of(command.split(" ")));
-        if (!name.equals("simulate")) {
+        if (!List.of("simulate", "prove").contains(name)) {
             arguments.addAll(List.of("--workers", "1"));
         }
         if (name.equals("generate")) {
@@ -73,6 +74,7 @@ class ExpectedReportsTest {
                 .replaceAll("[\\d,]+ generated/s", "<rate>")
                 .replaceAll("\\.java:\\d+", ".java:<line>")
                 .replaceAll("\\d+ solver calls?", "<solver calls>")
+                .replaceAll("[\\d,]+ comparisons", "<comparisons>")
                 .replaceAll(".*iB of memory.*\\n", "");
     }
 }

@@ -101,6 +101,15 @@ class ExpectedJsonTest {
         assertMatchesFile(name, run(command));
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "prove-proved, IN/Counter.java --set last=2 --set throwsAt=9",
+        "prove-violated, IN/Counter.java --set last=5"
+    })
+    void jsonOfProofsMatchesGoldenFile(String name, String model) throws IOException {
+        assertMatchesFile(name, run("prove " + model + " --format json"));
+    }
+
     /// Compares only one entry, so that a new sample does not change the file.
     @ParameterizedTest(name = "{0}")
     @CsvSource({"list, models, lock", "scenario, scenarios, two-holders"})
@@ -197,6 +206,7 @@ class ExpectedJsonTest {
                 .replaceAll("\\d+(,\"premises\")", "<integer>$1")
                 .replaceAll("(\"seconds\":)\\d+\\.\\d+", "$1<decimal>")
                 .replaceAll(
-                        "(\"(\\w+Bytes|hostSteps|problems|execution_time)\":)\\d+", "$1<integer>");
+                        "(\"(\\w+Bytes|hostSteps|comparisons|solverCalls|problems|execution_time)\":)\\d+",
+                        "$1<integer>");
     }
 }
