@@ -58,7 +58,7 @@ class HistoriesTest {
     @ParameterizedTest
     @CsvSource({"register, 1", "counter, 1", "map, 1", "register, 2", "counter, 2", "map, 2"})
     void linearizabilityCheckMatchesBruteForceOnRandomHistories(String service, int executions) {
-        assertAgreement(service, executions, 150);
+        assertAgreement(service, executions, Sweeps.anchoredRange(0, 150).toArray());
     }
 
     @ParameterizedTest
@@ -82,19 +82,17 @@ class HistoriesTest {
     @CsvSource({"register, 1", "counter, 1", "map, 1", "register, 2", "counter, 2", "map, 2"})
     void linearizabilityCheckMatchesBruteForceOnManyRandomHistories(
             String service, int executions) {
-        assertAgreement(service, executions, 20_000);
+        assertAgreement(service, executions, Sweeps.anchoredShare(150, 0, 20_000).toArray());
     }
 
-    private static void assertAgreement(String service, int executions, int historyCount) {
-        assertAgreement(service, executions, historyCount, false);
-        assertAgreement(service, executions, historyCount, true);
+    private static void assertAgreement(String service, int executions, long[] seeds) {
+        assertAgreement(service, executions, seeds, false);
+        assertAgreement(service, executions, seeds, true);
     }
 
     private static void assertAgreement(
-            String service, int executions, int historyCount, boolean abandons) {
+            String service, int executions, long[] seeds, boolean abandons) {
         var checker = new LinearizabilityChecker();
-        var seeds = Sweeps.anchoredRange(0, historyCount).toArray();
-
         long linearizable =
                 Sweeps.count(
                         LongStream.of(seeds),

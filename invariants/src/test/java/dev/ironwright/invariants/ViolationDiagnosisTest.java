@@ -205,7 +205,7 @@ class ViolationDiagnosisTest {
     @ParameterizedTest
     @EnumSource
     void numberOfViolatingAssignmentsMatchesReferenceOnManySeeds(Network network) {
-        Sweeps.forEach(Sweeps.range(60, 4_000), seed -> compareFailingTuples(seed, network));
+        Sweeps.forEach(Sweeps.share(60, 4_000), seed -> compareFailingTuples(seed, network));
     }
 
     /// For each violated claim, asserts that the checker and the reference count the same

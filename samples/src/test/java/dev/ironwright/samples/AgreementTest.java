@@ -42,7 +42,9 @@ class AgreementTest {
     @ParameterizedTest
     @EnumSource
     void checkerAgreesWithReferenceOnManyRandomProtocols(Network network) {
-        LongStream.range(12, 300).map(Seeds::of).forEach(seed -> assertSameFindings(seed, network));
+        Seeds.share(12, 300)
+                .mapToLong(Seeds::of)
+                .forEach(seed -> assertSameFindings(seed, network));
     }
 
     private static void assertSameFindings(long seed, Network network) {

@@ -20,17 +20,19 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Proves that Multi-Paxos decides and that IronRSL answers its clients, and seeds bugs that stop them.
 class ComposedLivenessProofsTest {
@@ -78,16 +80,25 @@ class ComposedLivenessProofsTest {
         assertMultiPaxosDecides(0);
     }
 
-    @Tag("long")
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void multiPaxosDecidesWithOtherSolverSeeds(int seed) {
-        assertMultiPaxosDecides(seed);
+    static IntStream otherSolverSeeds() {
+        return Seeds.share(1, 3);
     }
 
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
+    @MethodSource("otherSolverSeeds")
+    void multiPaxosDecidesWithOtherSolverSeeds(int seed) {
+        assertMultiPaxosDecides(seed);
+    }
+
+    /// Every share includes the default seed.
+    static IntStream solverSeeds() {
+        return IntStream.concat(IntStream.of(0), otherSolverSeeds());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("solverSeeds")
     void ironRslAnswersItsClients(int seed) {
         var theorems = Values.concat(IN_A_STABLE_VIEW, IN_ANY_VIEW);
         var report =

@@ -16,16 +16,19 @@ import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Proves that IronRSL is one machine and that IronKV is one hash table, and seeds bugs that no
 /// small search reaches.
@@ -110,9 +113,13 @@ class IronFleetProofsTest {
         assertOneTable(0);
     }
 
+    static IntStream otherSolverSeeds() {
+        return Seeds.share(1, 3);
+    }
+
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @MethodSource("otherSolverSeeds")
     void theoremsAreProvedWithOtherSolverSeeds(int seed) {
         assertOneMachine(seed);
         assertOwnership(seed);

@@ -15,6 +15,7 @@ import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,9 +87,7 @@ class ProofsTest {
     @ParameterizedTest
     @MethodSource("provableSamples")
     void sampleIsProvedWithFourMoreSolverSeeds(String sample, List<String> claimNames) {
-        for (int seed = 1; seed <= 4; seed++) {
-            assertProved(sample, claimNames, seed);
-        }
+        Seeds.share(1, 5).forEach(seed -> assertProved(sample, claimNames, seed));
     }
 
     @Tag("integration")

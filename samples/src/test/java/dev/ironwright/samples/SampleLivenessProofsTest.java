@@ -14,6 +14,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,8 +94,7 @@ class SampleLivenessProofsTest {
     @ParameterizedTest
     @CsvSource(textBlock = CLAIMS)
     void claimIsProvedWithTwoMoreSolverSeeds(String model, String claim) {
-        assertProved(Loader.load(model), claim, 1);
-        assertProved(Loader.load(model), claim, 2);
+        Seeds.share(1, 3).forEach(seed -> assertProved(Loader.load(model), claim, seed));
     }
 
     @Tag("long")

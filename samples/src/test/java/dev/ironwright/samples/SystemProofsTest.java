@@ -8,6 +8,7 @@ import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,8 +54,7 @@ class SystemProofsTest {
     @ParameterizedTest
     @CsvSource(textBlock = THEOREMS)
     void theoremIsProvedWithTwoMoreSolverSeeds(String sample, String claims) {
-        assertProved(sample, claims, 1);
-        assertProved(sample, claims, 2);
+        Seeds.share(1, 3).forEach(seed -> assertProved(sample, claims, seed));
     }
 
     /// Returns the seeded bugs that violate a theorem. Those of Raft and IronRSL that are not listed

@@ -86,7 +86,7 @@ class ClusterAgreementTest {
     @ParameterizedTest
     @EnumSource
     void clusterMatchesLocalSearchOnManySeeds(Network network) {
-        Sweeps.inParallel(Sweeps.range(SEEDS, SEEDS + 100), network, this::assertAgreement);
+        Sweeps.inParallel(Sweeps.share(SEEDS, SEEDS + 100), network, this::assertAgreement);
     }
 
     private void assertAgreement(Network network, long seed) {

@@ -80,7 +80,7 @@ class CommutingAgreementTest {
     @EnumSource
     void sleepSetsPreserveEveryStateOnManySeeds(Network network) {
         Sweeps.inParallel(
-                Sweeps.range(SEEDS, SEEDS + 2000),
+                Sweeps.share(SEEDS, SEEDS + 2000),
                 network,
                 CommutingAgreementTest::assertAgreement);
     }

@@ -95,8 +95,8 @@ class DirectSymmetryTest {
     @Tag("long")
     @Test
     void directSearchVisitsOneStatePerOrbitOnManySeeds() {
-        Sweeps.forEach(Sweeps.range(4, 40), seed -> assertRegistryAgrees(seed, 3, 4));
-        Sweeps.forEach(Sweeps.range(2, 10), seed -> assertRegistryAgrees(seed, 5, 3));
+        Sweeps.forEach(Sweeps.share(4, 40), seed -> assertRegistryAgrees(seed, 3, 4));
+        Sweeps.forEach(Sweeps.share(2, 10), seed -> assertRegistryAgrees(seed, 5, 3));
     }
 
     @Tag("integration")

@@ -43,7 +43,7 @@ class FaultyAgreementTest {
     @EnumSource
     void checkerMatchesReferenceExplorerUnderFaultsOnManySeeds(Network network) {
         Sweeps.inParallel(
-                Sweeps.range(SEEDS, SEEDS + 2000), network, FaultyAgreementTest::assertAgreement);
+                Sweeps.share(SEEDS, SEEDS + 2000), network, FaultyAgreementTest::assertAgreement);
     }
 
     private static Findings assertAgreement(Network network, long seed) {

@@ -55,7 +55,7 @@ class OrderAgreementTest {
     @ParameterizedTest
     @EnumSource
     void everySearchOrderMatchesReferenceExplorerOnManySeeds(Network network) {
-        Sweeps.inParallel(Sweeps.range(0, 2000), network, OrderAgreementTest::assertAgreement);
+        Sweeps.inParallel(Sweeps.share(0, 2000), network, OrderAgreementTest::assertAgreement);
     }
 
     private static void assertAgreement(Network network, long seed) {

@@ -99,7 +99,7 @@ class RandomAgreementTest {
     @ParameterizedTest
     @EnumSource
     void checkerMatchesReferenceExplorerOnManySeeds(Network network) {
-        Sweeps.inParallel(Sweeps.range(0, 2000), network, RandomAgreementTest::assertAgreement);
+        Sweeps.inParallel(Sweeps.share(0, 2000), network, RandomAgreementTest::assertAgreement);
     }
 
     private static Findings assertAgreement(Network network, long seed) {

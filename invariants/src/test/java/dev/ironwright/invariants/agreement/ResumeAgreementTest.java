@@ -80,7 +80,7 @@ class ResumeAgreementTest {
     @ParameterizedTest
     @EnumSource
     void resumedSearchMatchesUninterruptedSearchOnManySeeds(Network network) {
-        Sweeps.inParallel(Sweeps.range(4, 30), network, this::assertAgreement);
+        Sweeps.inParallel(Sweeps.share(4, 30), network, this::assertAgreement);
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +51,9 @@ class SaturationAgreementTest {
     @ParameterizedTest
     @EnumSource
     void saturationMatchesExplicitSearchOnManySeeds(Network network) {
-        assertSaturationAgrees(network, Sweeps.range(0, 200), 200, MAX_STATES_IN_LONG_TEST);
+        int minModels = Seeds.usesShare() ? 6 : 200;
+        assertSaturationAgrees(
+                network, Sweeps.anchoredShare(6, 0, 200), minModels, MAX_STATES_IN_LONG_TEST);
     }
 
     private static void assertSaturationAgrees(

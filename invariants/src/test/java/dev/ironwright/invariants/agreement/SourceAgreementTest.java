@@ -18,13 +18,14 @@ import dev.ironwright.invariants.fixtures.Agreement;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import javax.tools.ToolProvider;
@@ -58,9 +60,14 @@ class SourceAgreementTest {
         assertEquals(verdict, compare(seed).verdict());
     }
 
+    /// A share consists of whole batches, because each batch must reach several outcomes.
+    static IntStream batchStarts() {
+        return Seeds.share(0, 5).map(batch -> 1_000 + 200 * batch);
+    }
+
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {1_000, 1_200, 1_400, 1_600, 1_800})
+    @MethodSource("batchStarts")
     void loadedModelsMatchReferenceExplorerOnManySeeds(int first) {
         assertAgreement(Sweeps.range(first, first + 200));
     }

@@ -47,7 +47,7 @@ class StorageAgreementTest {
     @ParameterizedTest
     @EnumSource
     void everyStorageModeMatchesReferenceExplorerOnManySeeds(Network network) {
-        Sweeps.forEach(Sweeps.range(0, 2000), seed -> assertAgreement(seed, network));
+        Sweeps.forEach(Sweeps.share(0, 2000), seed -> assertAgreement(seed, network));
     }
 
     private void assertAgreement(long seed, Network network) {

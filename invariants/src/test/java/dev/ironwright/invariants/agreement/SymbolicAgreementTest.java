@@ -39,7 +39,7 @@ class SymbolicAgreementTest {
     @ParameterizedTest
     @EnumSource
     void symbolicSearchByLevelsMatchesExplicitSearchOnManySeeds(Network network) {
-        Sweeps.inParallel(Sweeps.range(0, 200), network, SymbolicAgreementTest::assertLevelsAgree);
+        Sweeps.inParallel(Sweeps.share(0, 200), network, SymbolicAgreementTest::assertLevelsAgree);
     }
 
     private static void assertLevelsAgree(Network network, long seed) {

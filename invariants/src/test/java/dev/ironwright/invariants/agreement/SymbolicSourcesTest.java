@@ -39,7 +39,7 @@ class SymbolicSourcesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 500})
     void symbolicSearchMatchesExplicitSearchOnManyGeneratedSources(int first) {
-        assertSourcesAgree(Sweeps.range(first, first + 500));
+        assertSourcesAgree(Sweeps.anchoredShare(5, first, first + 500));
     }
 
     private static void assertSourcesAgree(LongStream seeds) {

@@ -23,6 +23,7 @@ import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.Model;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -146,11 +147,13 @@ class SymmetryAgreementTest {
     @EnumSource
     void reductionVisitsOneStatePerOrbitOnManySeeds(Network network) {
         var seeds =
-                Sweeps.range(SEEDS, SEEDS + 1500)
+                Sweeps.share(SEEDS, SEEDS + 1500)
                         .filter(seed -> isSmall(team(seed, network, 0)))
                         .filter(seed -> isSmall(team(seed, network, ASYMMETRY_RARITY)))
                         .toArray();
-        assertTrue(seeds.length > 800, () -> "small=" + seeds.length);
+        // More than half of all models are small. A share has only 75, so it needs a wider margin.
+        int minimum = Seeds.usesShare() ? 15 : 800;
+        assertTrue(seeds.length > minimum, () -> "small=" + seeds.length);
         Sweeps.inParallel(
                 LongStream.of(seeds),
                 network,

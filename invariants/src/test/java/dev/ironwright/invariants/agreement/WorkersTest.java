@@ -144,7 +144,7 @@ class WorkersTest {
                         .withMaxDepth(7)
                         .withMaxStates(5_000);
         Sweeps.forEach(
-                Sweeps.range(100, 130),
+                Sweeps.share(100, 130),
                 seed -> {
                     var instance = large(seed, network);
                     int depth = Agreement.check(instance, probe).census().depth();
@@ -158,7 +158,7 @@ class WorkersTest {
     @EnumSource
     void resultsAreIndependentOfWorkerCountOnLargeStateSpaces(Network network) {
         Sweeps.forEach(
-                Sweeps.range(100, 130),
+                Sweeps.share(100, 130),
                 seed -> assertSameForAnyWorkerCount(large(seed, network), 7));
     }
 

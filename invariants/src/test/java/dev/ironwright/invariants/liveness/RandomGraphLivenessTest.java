@@ -42,7 +42,7 @@ class RandomGraphLivenessTest {
     @Test
     @Tag("long")
     void livenessVerdictMatchesBruteForceOnManySmallGraphs() {
-        Sweeps.forEach(Sweeps.range(150, 20_000), RandomGraphLivenessTest::compare);
+        Sweeps.forEach(Sweeps.share(150, 20_000), RandomGraphLivenessTest::compare);
     }
 
     @Test

@@ -58,7 +58,7 @@ class RandomProtocolLivenessTest {
     @Test
     @Tag("long")
     void livenessVerdictMatchesReferenceOnManyRandomProtocols() {
-        Sweeps.forEach(Sweeps.range(17, 3000).parallel(), RandomProtocolLivenessTest::run);
+        Sweeps.forEach(Sweeps.share(17, 3000).parallel(), RandomProtocolLivenessTest::run);
     }
 
     /// Compares the liveness checker with the reference on one random protocol. Returns the

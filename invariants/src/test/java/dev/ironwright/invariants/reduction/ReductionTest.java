@@ -49,7 +49,7 @@ class ReductionTest {
     @ParameterizedTest
     @EnumSource
     void everyInterleavingReducesToSequenceOfAtomicStepsOnManySeeds(Network network) {
-        Sweeps.forEach(Sweeps.range(120, 5_000), seed -> checkReduction(seed, network));
+        Sweeps.forEach(Sweeps.share(120, 5_000), seed -> checkReduction(seed, network));
     }
 
     /// Applies Lipton reduction to a random interleaving of send and receive events, and

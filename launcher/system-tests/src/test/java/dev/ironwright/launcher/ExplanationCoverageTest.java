@@ -51,7 +51,7 @@ class ExplanationCoverageTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, 100);
+        return Seeds.share(0, 100);
     }
 
     @Tag("integration")

@@ -164,7 +164,9 @@ class KilledServersTest {
     @ParameterizedTest
     @EnumSource
     void repeatedlyKilledServersKeepAcknowledgedWrites(Service service) throws Exception {
-        kill(service, 100, 2);
+        // Each share has its own sequence of kills.
+        int seed = Seeds.share(2, 22).findFirst().orElseThrow();
+        kill(service, Seeds.rounds(100), seed);
     }
 
     /// The state is larger than the frame limit for other messages.

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /// Tests that a killed search resumes with the same result as an uninterrupted one.
 class KilledTest {
@@ -40,9 +41,13 @@ class KilledTest {
         assertSameAfter(3, 1);
     }
 
+    static IntStream seeds() {
+        return Seeds.share(0, 10);
+    }
+
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+    @MethodSource("seeds")
     void searchResumesToTheSameCountsAfterManyKills(int seed) throws Exception {
         assertSameAfter(10, seed);
     }

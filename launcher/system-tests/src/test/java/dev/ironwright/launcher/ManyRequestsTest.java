@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ServerProcesses;
+import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,9 @@ class ManyRequestsTest {
     @Tag("stress")
     @Test
     void aMillionRequestsDoNotAccumulateInMemory() throws Exception {
-        assertBoundedMemory(new Workload(1_000_000, 100_000, "v".repeat(128)), "-Xmx160m");
+        int keys = 100_000;
+        int overwrites = Seeds.rounds(900_000);
+        assertBoundedMemory(new Workload(keys + overwrites, keys, "v".repeat(128)), "-Xmx160m");
     }
 
     private void assertBoundedMemory(Workload load, String heap) throws Exception {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -50,6 +50,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import javax.tools.ToolProvider;
@@ -144,10 +145,15 @@ class RandomSourcesTest {
         assertAgreement(samples(Seeds.of(8), 4));
     }
 
+    /// A share consists of whole parts, because each part must reach several outcomes.
+    static IntStream parts() {
+        return Seeds.share(0, 5);
+    }
+
     /// `-Dtests.sources=N` changes the number of models in all parts together.
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4})
+    @MethodSource("parts")
     void searchesAndGeneratedCodeMatchReferenceExplorerOnManySeeds(int part) throws Exception {
         int count = Math.ceilDiv(Integer.getInteger("tests.sources", 1_000), 5);
         assertAgreement(samples(Seeds.of((long) part * count), count));

@@ -298,8 +298,9 @@ class SimulatedServicesTest {
     }
 
     /// Returns the first seed of each batch from 1000 to `end`, exclusive.
-    private static LongStream batchesUntil(long end) {
-        return LongStream.iterate(1000, first -> first < end, first -> first + BATCH_SIZE);
+    private static LongStream batchesUntil(int end) {
+        return Seeds.share(1000 / BATCH_SIZE, end / BATCH_SIZE)
+                .mapToLong(batch -> (long) batch * BATCH_SIZE);
     }
 
     static Stream<Arguments> serviceBatches() {

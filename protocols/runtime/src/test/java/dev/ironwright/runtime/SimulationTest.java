@@ -128,7 +128,7 @@ class SimulationTest {
     @Test
     @Tag("long")
     void replicatedLogsAgreeUnderRandomFaultsForManySeeds() {
-        for (long seed = 1000; seed < 11_000; seed++) {
+        for (int seed : Seeds.share(1000, 11_000).toArray()) {
             replicateLog(Seeds.of(seed));
             var _ = simulateBeacons(Seeds.of(seed));
         }

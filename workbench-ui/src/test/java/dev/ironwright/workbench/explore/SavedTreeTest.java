@@ -60,7 +60,7 @@ class SavedTreeTest {
     @ValueSource(
             strings = {"raft", "viewstamped-replication", "iron-rsl", "iron-kv", "multi-paxos"})
     void largerRandomTreesAreUnchangedAfterSaveAndReopen(String model) throws IOException {
-        for (int seed = 2; seed < 8; seed++) {
+        for (int seed : Seeds.share(2, 8).toArray()) {
             roundTrip(model, seed, 60);
         }
     }

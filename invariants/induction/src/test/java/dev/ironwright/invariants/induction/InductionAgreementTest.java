@@ -58,7 +58,9 @@ class InductionAgreementTest {
     @Tag("long")
     @Test
     void solverAgreesWithBruteForceOnManyModelsThatReadSetsOfReceivedPackets() {
-        seeds(6, 1_000).forEach(InductionAgreementTest::assertInboxAgreement);
+        Seeds.share(6, 1_000)
+                .mapToLong(Seeds::of)
+                .forEach(InductionAgreementTest::assertInboxAgreement);
     }
 
     @ParameterizedTest
@@ -71,7 +73,9 @@ class InductionAgreementTest {
     @ParameterizedTest
     @EnumSource
     void solverAgreesWithBruteForceOnManyModelsWithFaults(Network network) {
-        seeds(5, 200).forEach(seed -> assertFaultAgreement(seed, network));
+        Seeds.share(5, 200)
+                .mapToLong(Seeds::of)
+                .forEach(seed -> assertFaultAgreement(seed, network));
     }
 
     @Test
@@ -110,7 +114,7 @@ class InductionAgreementTest {
     @ParameterizedTest
     @EnumSource
     void solverAgreesWithBruteForceOnManyRandomModels(Network network) {
-        seeds(3, 500).forEach(seed -> assertAgreement(seed, network));
+        Seeds.share(3, 500).mapToLong(Seeds::of).forEach(seed -> assertAgreement(seed, network));
     }
 
     private static void assertAgreement(long seed, Network network) {

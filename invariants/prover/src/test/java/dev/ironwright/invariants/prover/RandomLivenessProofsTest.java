@@ -21,7 +21,7 @@ import dev.ironwright.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.Collections;
 import java.util.List;
@@ -42,9 +42,14 @@ class RandomLivenessProofsTest {
         assertEquals(5, compare(0, 5).size());
     }
 
+    /// A share consists of whole batches, because each batch must reach several outcomes.
+    static IntStream batches() {
+        return Seeds.share(0, 10);
+    }
+
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+    @MethodSource("batches")
     void noFalseClaimOfManyModelsIsProved(int batch) {
         var counts = compare(batch * BATCH_SIZE, BATCH_SIZE);
         System.out.println("batch " + batch + ": " + counts);
@@ -57,9 +62,13 @@ class RandomLivenessProofsTest {
         assertEquals(5 * 3, compareComposed(0, 5).size());
     }
 
+    static IntStream composedBatches() {
+        return Seeds.share(0, 6);
+    }
+
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    @MethodSource("composedBatches")
     void noFalseClaimOfManyComposedProofsIsProved(int batch) {
         var counts = compareComposed(batch * BATCH_SIZE, BATCH_SIZE);
         System.out.println("composed batch " + batch + ": " + counts);

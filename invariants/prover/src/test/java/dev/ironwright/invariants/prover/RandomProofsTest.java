@@ -13,11 +13,12 @@ import dev.ironwright.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Checks with the explorer that the lemmas which are proved for random models hold.
 class RandomProofsTest {
@@ -35,9 +36,14 @@ class RandomProofsTest {
         assertTrue(counts.proved + counts.rejectedBySolver > 0, counts::toString);
     }
 
+    /// A share consists of whole groups, because each group must reach several outcomes.
+    static IntStream groups() {
+        return Seeds.share(0, GROUP_COUNT);
+    }
+
     @Tag("long")
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3})
+    @MethodSource("groups")
     void provedLemmasHoldInManyRandomModels(int group) {
         int modelCount = Math.ceilDiv(Integer.getInteger("proofs.models", 64), GROUP_COUNT);
         var counts = checkModels(group * modelCount, modelCount);
