@@ -1,5 +1,7 @@
 package dev.ironwright.testing;
 
+import static dev.ironwright.testing.ScriptProject.artifact;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +11,6 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,20 +18,34 @@ import java.util.List;
 /// Tests `config/long-tests` in a project with three long test classes.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class LongShardsTest {
-    private static final String TIMES =
-            "500 9 p.LargeTest a\n100 1 p.MediumTest a a/b\n5 2 p.SmallTest a\n";
+    private static final String LONG_TAG = "@Tag(\"long\")\n";
+    private static final String TIMES = "500 9 p.LargeTest\n100 1 p.MediumTest\n5 2 p.SmallTest\n";
 
     @TempDir private Path root;
     private ScriptProject project;
 
     @BeforeEach
     void createProject() throws Exception {
-        project = ScriptProject.create(root, "config/long-tests");
-        Files.createDirectories(root.resolve("a/b/src/test"));
-        var tests = Files.createDirectories(root.resolve("a/src/test/java/p"));
-        for (var name : List.of("Large", "Medium", "Small")) {
-            Files.writeString(tests.resolve(name + "Test.java"), "@Tag(\"long\")\n");
-        }
+        project = ScriptProject.create(root, "config/long-tests", "config/test-inputs");
+        project.write("pom.xml", "<module>a</module>\n<module>a/b</module>\n<module>c</module>\n");
+        project.write("a/pom.xml", artifact("a"));
+        project.write("a/b/pom.xml", artifact("b"));
+        project.write("c/pom.xml", artifact("c") + artifact("b"));
+        project.write("a/src/test/java/p/LargeTest.java", LONG_TAG);
+        project.write("a/b/src/test/java/p/MediumTest.java", LONG_TAG);
+        project.write("c/src/test/java/p/SmallTest.java", LONG_TAG);
+    }
+
+    @Test
+    void onlyTheNightlyRunSpendsShardsOnAllSeeds() throws Exception {
+        var times = TIMES.replace("LargeTest", "LargeTest 25");
+        project.write("config/resume-tests", "echo $*");
+        project.run(0, "chmod +x config/resume-tests");
+
+        assertEquals("0 1/1 p.MediumTest,p.LargeTest,p.SmallTest", listShard(times, 1, 0));
+        assertTrue(project.run(0, "config/long-tests 1 240").contains("-Dtests.share=1 "));
+        var nightly = project.run(0, "config/long-tests 1");
+        assertTrue(nightly.contains("-Dtests.part=2/3") && !nightly.contains("share"), nightly);
     }
 
     @Test
@@ -58,16 +73,13 @@ class LongShardsTest {
     @Test
     void changesSelectTheClassesThatTestThem() throws Exception {
         project.write("config/long-test-times.txt", TIMES);
-        project.run(
-                0,
-                "git add . && git -c user.name=a -c user.email=a@b -c commit.gpgSign=false commit"
-                        + " -m a");
+        project.commit();
         var list = "config/long-tests --list --since HEAD 1 240";
         project.write("README.md", "");
         assertEquals("1 2/3 p.LargeTest", project.run(0, list));
-        project.write("a/b/src/main/java/p/New.java", "");
+        project.write("a/b/src/test/java/p/Fixture.java", "");
         assertEquals("0 1/1 p.MediumTest", project.run(0, list));
-        project.run(0, "echo >>a/src/test/java/p/SmallTest.java");
+        project.write("a/b/src/main/java/p/New.java", "");
         assertEquals("0 1/1 p.MediumTest,p.SmallTest", project.run(0, list));
         assertTrue(project.run(0, list.replace("HEAD", "HEAD~9")).endsWith("1 2/3 p.LargeTest"));
     }

@@ -25,11 +25,24 @@ record ScriptProject(Path root) {
         Files.writeString(file, text);
     }
 
-    /// Runs a shell command, checks its exit status and returns its output.
+    /// Returns the line by which a POM names a module.
+    static String artifact(String module) {
+        return "<artifactId>ironwright-" + module + "</artifactId>\n";
+    }
+
+    void commit() throws Exception {
+        run(
+                0,
+                "git add . && git -c user.name=a -c user.email=a@b -c commit.gpgSign=false commit"
+                        + " -m a");
+    }
+
+    /// Runs a shell command, checks its exit status and returns its output. Programs in
+    /// the folder `bin` take precedence.
     String run(int expectedStatus, String command) throws Exception {
-        var builder = new ProcessBuilder("sh", "-c", command);
-        // In a Git hook, these would select the enclosing repository.
-        builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+        var builder = new ProcessBuilder("sh", "-c", "PATH=$PWD/bin:$PATH; " + command);
+        // These belong to the enclosing Git hook or CI run.
+        builder.environment().keySet().removeIf(name -> name.matches("(GIT|GITHUB|CI|TESTS)_.*"));
         var process = builder.directory(root.toFile()).redirectErrorStream(true).start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(expectedStatus, process.waitFor(), output);
