@@ -485,6 +485,9 @@
       <id>lint</id>
       <properties>
         <lint.phase>validate</lint.phase>
+        <!-- config/lint overrides these to check only some files. -->
+        <lint.folder>lint</lint.folder>
+        <lint.includes>**/src/*/java/**/*.java,course/**/*.java</lint.includes>
         <!-- Further options for Error Prone, from the command line and from a module. -->
         <lint.options />
         <lint.module />
@@ -501,7 +504,7 @@
         </errorprone.main>
       </properties>
       <build>
-        <directory>${project.basedir}/target/lint</directory>
+        <directory>${project.basedir}/target/${lint.folder}</directory>
         <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
@@ -551,7 +554,7 @@
             <configuration>
               <configLocation>config/checkstyle.xml</configLocation>
               <sourceDirectories>${project.basedir}</sourceDirectories>
-              <includes>**/src/*/java/**/*.java,course/**/*.java</includes>
+              <includes>${lint.includes}</includes>
               <excludes>**/target/**,**/resources/**</excludes>
             </configuration>
             <executions>
