@@ -27,7 +27,11 @@ class SandboxTest {
     @Test
     void sandboxedProcessCanWriteOnlyToItsOwnFolder() throws IOException, InterruptedException {
         var sandbox = Sandbox.find();
-        assumeTrue(sandbox.isAvailable(), "bubblewrap does not work here");
+        var problem = "bubblewrap is not installed, or may not create namespaces";
+        if ("required".equals(System.getProperty("tests.sandbox"))) {
+            assertTrue(sandbox.isAvailable(), problem);
+        }
+        assumeTrue(sandbox.isAvailable(), problem);
         var writableFolder = Files.createDirectory(folder.resolve("own"));
         var process =
                 new ProcessBuilder(
