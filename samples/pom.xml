@@ -17,7 +17,7 @@
 
   <properties>
     <!-- The other files that the tests read; see config/test-inputs. -->
-    <tests.inputs>docs/language* course samples</tests.inputs>
+    <tests.inputs>course samples</tests.inputs>
     <!-- People copy these files, so their deprecated forwarders have no annotations for tools. -->
     <lint.module>-Xep:InlineMeSuggester:OFF</lint.module>
   </properties>

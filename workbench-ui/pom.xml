@@ -17,7 +17,7 @@
 
   <properties>
     <!-- The other files that the tests read; see config/test-inputs. -->
-    <tests.inputs>docs course samples :!*/src/test/*</tests.inputs>
+    <tests.inputs>course samples :!*/src/test/*</tests.inputs>
     <!-- No library: it is released as a package, see ./ironwright package. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

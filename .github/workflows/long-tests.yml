@@ -1,4 +1,4 @@
-# All long tests and the stress test: nightly, and before a release. The nightly run also tries new seeds in every tier.
+# All long tests with all seeds, the stress tests and lint of all files: nightly, and before a release. The nightly run also tries new seeds in every tier.
 name: long-tests
 on:
   schedule:
@@ -34,6 +34,13 @@ jobs:
         with: {distribution: temurin, java-version: 25, cache: maven}
       - run: sudo apt-get update && sudo apt-get install -y cvc5
       - run: ./mvnw -B -ntp -Pcluster -Dtests.excluded=long,stress -Dtests.seed="$TESTS_SEED" verify
+  lint:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with: {distribution: temurin, java-version: 25, cache: maven}
+      - run: .ci/run all-lint
   stress:
     runs-on: ubuntu-latest
     steps:

@@ -1,6 +1,9 @@
 package dev.ironwright.testing;
 
+import static dev.ironwright.testing.ScriptProject.artifact;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -14,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
 
-/// Tests `.ci/run` and `config/resume-tests` with a stand-in for Maven. Module `b` depends on
+/// Tests `.ci/run` and the scripts around it with a stand-in for Maven. Module `b` depends on
 /// `a`, and `c` on the test jar of `b`.
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 @Tag("integration")
@@ -23,16 +26,17 @@ class ResumeTestsTest {
             """
             #!/bin/sh
             case "$*" in
-            *test-compile*) echo "$FINDING"; exit ;;
+            *test-compile*) echo "$*" >target/linted; echo "$FINDING"; exit ;;
             *verify*) : >target/tested ;;
             *) exit ;;
             esac
             for m in a b c; do
-              grep -qx "p/$m.java" target/passed/excludes && continue
+              grep -qx "p/${m}Test.java" target/passed/excludes && continue
               printf $m >>target/tested
               mkdir -p $m/target/surefire-reports
               echo "Tests run: 1, Failures: $(echo "$FAILING" | grep -c $m), Errors: 0, Skipped: 0" \\
-                >$m/target/surefire-reports/p.$m.txt
+                "-- in p.${m}Test" | tee $m/target/surefire-reports/p.${m}Test.txt
+              eval "$AFTER_CLASS"
             done
             eval "$FINALLY"
             """;
@@ -46,20 +50,23 @@ class ResumeTestsTest {
                 ScriptProject.create(
                         root,
                         ".ci/run",
+                        "config/lint",
+                        "config/release-tests",
                         "config/resume-tests",
                         "config/test-inputs",
                         "config/test-times");
         project.write("pom.xml", "<module>a</module>\n<module>b</module>\n<module>c</module>\n");
         project.write("a/pom.xml", artifact("a"));
         project.write(
-                "b/pom.xml", artifact("b") + artifact("a") + "<tests.inputs>docs</tests.inputs>\n");
+                "b/pom.xml",
+                artifact("b") + artifact("a") + "<tests.inputs>course</tests.inputs>\n");
         project.write("c/pom.xml", artifact("c") + artifact("b") + "<type>test-jar</type>\n");
+        project.write("a/src/test/java/p/aTest.java", "reads nothing");
+        project.write("b/src/test/java/p/bTest.java", "reads docs/page.md");
+        project.write("c/src/test/java/p/cTest.java", "reads nothing");
         project.write("mvnw", MAVEN);
-        project.run(0, "chmod +x mvnw");
-    }
-
-    private static String artifact(String module) {
-        return "<artifactId>ironwright-" + module + "</artifactId>\n";
+        // With these on the path, the scripts install nothing.
+        project.run(0, "mkdir bin && touch bin/bwrap bin/cvc5 bin/chromium && chmod +x mvnw bin/*");
     }
 
     @ParameterizedTest
@@ -69,7 +76,8 @@ class ResumeTestsTest {
         "b/src/test/Fixture.java, bc",
         "docs/a page.md, b",
         ".mvn/jvm.config, abc",
-        "README.md, ''"
+        "course/lab.md, b",
+        "NOTICE, ''"
     })
     void changeRepeatsOnlyTheTestsThatDependOnIt(String file, String modules) throws Exception {
         project.write(file, "old");
@@ -101,13 +109,74 @@ class ResumeTestsTest {
         var summary =
                 """
                 default: failed; see target/ci/default.log
-                  a p.a
-                  c p.c
+                  a p.aTest
+                  c p.cTest
                 lint: failed; see target/ci/lint.log
                   A.java:[1,2] unused\
                 """;
         assertTrue(output.replaceAll(" in \\d+ s", "").endsWith(summary), output);
         assertEquals("ac", testedBy(0, run));
+    }
+
+    @Test
+    void killedRunKeepsItsResults() throws Exception {
+        var awaitRecord =
+                "for i in $(seq 600); do grep -qsx p.aTest target/passed/* && break; sleep 0.1;"
+                        + " done";
+        var kill = "AFTER_CLASS='" + awaitRecord + "; kill -9 $PPID $$' ";
+        assertEquals("a", testedBy(137, kill + VERIFY));
+        assertEquals("bc", testedBy(0, VERIFY));
+    }
+
+    @Test
+    void releaseRunOfOneModuleCountsTowardsTheWholeRun() throws Exception {
+        project.commit();
+        assertEquals("b", testedBy(0, "config/release-tests b/"));
+        assertEquals("ac", testedBy(0, "config/release-tests"));
+        assertTrue(project.run(2, "config/release-tests d").startsWith("d is not a module"));
+    }
+
+    @Test
+    void releaseRunKeepsItsShareUntilItPasses() throws Exception {
+        var release = "FINALLY='echo $*' config/release-tests";
+        project.commit();
+        assertTrue(project.run(1, "FAILING=c " + release).contains("-Dtests.share=1 "));
+        project.write("c/src/main/Fix.java", "");
+        project.commit();
+        assertTrue(project.run(0, release + " c").contains("-Dtests.share=1 "));
+        assertEquals("", testedBy(0, release));
+        assertTrue(project.run(0, release).contains("-Dtests.share=2 "));
+    }
+
+    @Test
+    void lintChecksEveryFileThatChangedSinceTheRecordedBase() throws Exception {
+        project.write("c/src/main/java/q/Marked.java", "");
+        project.commit();
+        project.run(0, "git rev-parse HEAD >config/lint-base.txt");
+        project.write("a/src/main/java/p/Committed.java", "");
+        project.commit();
+        project.write("c/src/main/java/q/package-info.java", "");
+
+        var excluded = lintOptions(".ci/run lint").replaceAll(".*ExcludedPaths:(\\S+).*", "$1");
+        assertTrue("/x/a/src/test/java/p/aTest.java".matches(excluded), excluded);
+        assertFalse("/x/a/src/main/java/p/Committed.java".matches(excluded), excluded);
+        assertFalse("/x/c/src/main/java/q/Marked.java".matches(excluded), excluded);
+    }
+
+    @Test
+    void lintChecksAllFilesIfTheBaseIsUnknownOrARuleChanged() throws Exception {
+        project.commit();
+        var allFiles = lintOptions("config/lint");
+        assertFalse(allFiles.contains("ExcludedPaths"), allFiles);
+        assertEquals(allFiles, lintOptions(".ci/run lint"));
+        assertEquals(allFiles, lintOptions("CI_BASE=" + "0".repeat(40) + " .ci/run lint"));
+        project.run(0, "echo -Xep:NewCheck:ERROR >>a/pom.xml");
+        assertEquals(allFiles, lintOptions("CI_BASE=HEAD .ci/run lint"));
+    }
+
+    private String lintOptions(String command) throws Exception {
+        project.run(0, "rm -f target/linted && " + command);
+        return project.run(0, "cat target/linted");
     }
 
     private String testedBy(int expectedStatus, String command) throws Exception {
