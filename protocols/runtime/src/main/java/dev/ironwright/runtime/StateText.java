@@ -48,7 +48,7 @@ public final class StateText {
                 builder.append(']');
             }
             case Record record when !hasCustomToString(record) -> appendRecord(record);
-            default -> appendTruncated(String.valueOf(value));
+            case null, default -> appendTruncated(String.valueOf(value));
         }
     }
 
