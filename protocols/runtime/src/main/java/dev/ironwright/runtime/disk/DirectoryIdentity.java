@@ -32,7 +32,7 @@ record DirectoryIdentity(long incarnation, Map<String, String> properties) {
 
     /// Properties that [Journal.Replay#begin] checks, because some changes are allowed.
     private static final Pattern UPGRADABLE_PROPERTY =
-            Pattern.compile("code|cluster|(parameter|type|upgrade) .*");
+            Pattern.compile("code|cluster|(parameter|schema|type|upgrade) .*");
 
     void write(Disk disk) throws IOException {
         var text =

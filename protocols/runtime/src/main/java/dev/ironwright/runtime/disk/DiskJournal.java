@@ -108,7 +108,8 @@ public final class DiskJournal implements Journal {
         DirectoryInstaller.requireComplete(disk);
         var identity =
                 disk.names().contains(DirectoryIdentity.FILE_NAME)
-                        ? DirectoryIdentity.read(disk, properties)
+                        ? DirectoryMigration.complete(
+                                disk, DirectoryIdentity.read(disk, properties))
                         : initializeDirectory(
                                 disk, new DirectoryIdentity(random.nextLong() | 1, properties));
         return new DiskJournal(
@@ -186,18 +187,17 @@ public final class DiskJournal implements Journal {
         nextFrameNumber = recovery.nextFrameNumber();
         journalBytes = recovery.journalBytesRead();
         lastSnapshotBytes = recovery.snapshotBytes();
+        var migration = replay.finish();
         journalOutput =
                 createJournalFile(
                         disk,
                         JournalRecovery.dataFileName(
                                 JournalRecovery.JOURNAL_PREFIX, nextFrameNumber),
                         incarnation());
-        var migration = replay.finish();
+
         if (migration.isPresent()) {
-            // No frame may outlive the properties under which it was written.
-            writeSnapshot(nextFrameNumber, migration.get().state());
-            disk.forceNames();
-            new DirectoryIdentity(incarnation(), migration.get().properties()).write(disk);
+            DirectoryMigration.run(disk, incarnation(), nextFrameNumber, migration.get());
+            lastSnapshotBytes = migration.get().state().length;
             journalBytes = 0;
         }
         if (forceRecovery) {
@@ -306,6 +306,13 @@ public final class DiskJournal implements Journal {
 
     static void writeSnapshotFile(Disk disk, long incarnation, long frameNumber, byte[] state)
             throws IOException {
+        publishSnapshot(
+                disk, writeTemporarySnapshot(disk, incarnation, frameNumber, state), frameNumber);
+    }
+
+    /// Writes and verifies a snapshot, and returns the name of its temporary file.
+    static String writeTemporarySnapshot(
+            Disk disk, long incarnation, long frameNumber, byte[] state) throws IOException {
         var name = JournalRecovery.dataFileName(JournalRecovery.SNAPSHOT_PREFIX, frameNumber);
         try (var output = disk.create(name + JournalRecovery.TEMPORARY_SUFFIX)) {
             output.write(FrameFile.fileHeader(incarnation));
@@ -322,7 +329,16 @@ public final class DiskJournal implements Journal {
                     "a snapshot was damaged while being written. Check the disk of "
                             + disk.place());
         }
-        disk.rename(name + JournalRecovery.TEMPORARY_SUFFIX, name);
+        return name + JournalRecovery.TEMPORARY_SUFFIX;
+    }
+
+    /// Gives a snapshot its final name, and deletes the files that it replaces.
+    static void publishSnapshot(Disk disk, String currentName, long frameNumber)
+            throws IOException {
+        var name = JournalRecovery.dataFileName(JournalRecovery.SNAPSHOT_PREFIX, frameNumber);
+        if (!currentName.equals(name)) {
+            disk.rename(currentName, name);
+        }
         disk.forceNames();
         for (var oldFile : disk.names()) {
             if (JournalRecovery.isObsolete(oldFile, frameNumber)) {
