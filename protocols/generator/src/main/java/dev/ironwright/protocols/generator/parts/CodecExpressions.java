@@ -260,7 +260,7 @@ final class CodecExpressions {
         return Names.pick(Set.copyOf(methodSuffixes.values()), baseName + typeArgumentNames);
     }
 
-    private static List<? extends TypeToken<?>> typeArguments(TypeToken<?> type) {
+    static List<? extends TypeToken<?>> typeArguments(TypeToken<?> type) {
         return type.getType() instanceof ParameterizedType parameterizedType
                 ? Arrays.stream(parameterizedType.getActualTypeArguments())
                         .map(TypeToken::of)

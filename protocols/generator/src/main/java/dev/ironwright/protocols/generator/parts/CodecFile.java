@@ -45,10 +45,14 @@ final class CodecFile {
         memberTexts.add(decodeMethodCode());
         memberTexts.add(
                 unionWriteMethod(
-                        ANY_MESSAGE_SUFFIX, messageTypes.rootInterfaceName(), messageTypes()));
+                        ANY_MESSAGE_SUFFIX,
+                        messageTypes.rootInterfaceName(),
+                        messageTypes.inTagOrder()));
         memberTexts.add(
                 unionReadMethod(
-                        ANY_MESSAGE_SUFFIX, messageTypes.rootInterfaceName(), messageTypes()));
+                        ANY_MESSAGE_SUFFIX,
+                        messageTypes.rootInterfaceName(),
+                        messageTypes.inTagOrder()));
         for (var adapter : hostAdapters) {
             memberTexts.addAll(stateCodecMethods(adapter));
             adapter.applicationActions()
@@ -77,16 +81,6 @@ final class CodecFile {
                         memberTexts.stream()
                                 .map(memberText -> Indent.allLines(4, memberText))
                                 .collect(Collectors.joining("\n\n")));
-    }
-
-    private List<TypeToken<?>> messageTypes() {
-        return messageTypes
-                .declaredRootInterface()
-                .map(messageRoot -> CodecTypes.concreteSubtypes(messageRoot.type()))
-                .orElseGet(messageTypes::concreteTypes)
-                .stream()
-                .<TypeToken<?>>map(TypeToken::of)
-                .toList();
     }
 
     private String encodeMethodCode() {

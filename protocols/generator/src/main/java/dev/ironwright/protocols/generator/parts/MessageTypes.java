@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.generator.parts;
 
+import com.google.common.reflect.TypeToken;
+
 import dev.ironwright.protocols.Message;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
@@ -94,6 +96,16 @@ record MessageTypes(
         return directSubtypes.stream()
                 .filter(this::extendsGeneratedRoot)
                 .collect(Collectors.toMap(Declared::symbol, _ -> rootInterfaceName));
+    }
+
+    /// Returns the concrete types. The index of each is its tag.
+    List<TypeToken<?>> inTagOrder() {
+        return declaredRootInterface
+                .map(root -> CodecTypes.concreteSubtypes(root.type()))
+                .orElse(concreteTypes)
+                .stream()
+                .<TypeToken<?>>map(TypeToken::of)
+                .toList();
     }
 
     boolean isEmpty() {

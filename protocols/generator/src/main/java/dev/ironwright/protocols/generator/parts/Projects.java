@@ -9,6 +9,7 @@ import dev.ironwright.protocols.generator.steps.HostCode;
 import dev.ironwright.protocols.generator.steps.Role;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.runtime.internal.schema.ExportedSchema;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -111,6 +112,7 @@ public final class Projects {
                                 importResolver.fileWithImports(
                                         className, generatedByComment(), classCode))));
         textsByPath.putAll(requiredSupportFiles(codeByClass));
+        addSchema();
         addClientExample();
         addTests();
         classCollector
@@ -213,6 +215,17 @@ public final class Projects {
                                 layout.sourcePathOf(layout.runtimePackage() + "." + className),
                                 classCode));
         return requiredFiles;
+    }
+
+    private void addSchema() {
+        if (serverClassName().isPresent()) {
+            var schema =
+                    SchemaBuilder.of(
+                            instance, classCollector.messages(), classCollector.adaptersIfServer());
+            textsByPath.put(
+                    layout.sourcePathOf(layout.runtimePackage() + "." + ExportedSchema.CLASS_NAME),
+                    SchemaFile.of(layout, schema).text());
+        }
     }
 
     private void addClientExample() {

@@ -103,7 +103,7 @@ record ServerMainFile(
         return layout.roles().stream().filter(this::isServerRole).toList();
     }
 
-    private static String roleName(Role role) {
+    static String roleName(Role role) {
         return Names.decapitalized(role.state().name());
     }
 
