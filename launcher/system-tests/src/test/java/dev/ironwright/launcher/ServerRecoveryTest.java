@@ -185,7 +185,9 @@ class ServerRecoveryTest {
         try (var cluster = startTillCluster(released, 1)) {
             cluster.kill();
             var identity = folder.resolve("replica0/identity");
-            var text = Files.readString(identity).replaceAll("(?m)^(code =|crc32c) .*\\n?", "");
+            var text =
+                    Files.readString(identity)
+                            .replaceAll("(?m)^(code =|schema|upgrade|crc32c) .*\\n?", "");
             var checksum = Hashing.crc32c().hashString(text, StandardCharsets.UTF_8).asInt();
             Files.writeString(identity, text + "crc32c %08x\n".formatted(checksum));
             cluster.start(app(source), CUSTOM);
@@ -221,7 +223,7 @@ class ServerRecoveryTest {
             assertEquals("20000", cluster.ask("x"));
             cluster.stop();
             var changed = model(LEDGER.replace("int height", "long height"));
-            assertRejected("Block has changed", () -> cluster.start(changed, Map.of()));
+            assertRejected("Block.height has changed", () -> cluster.start(changed, Map.of()));
             var extendedSource =
                     LEDGER.replace("Block top)", "Block top, int stride)")
                             .replace("empty())", "empty()), 5")

@@ -11,6 +11,7 @@ import dev.ironwright.runtime.internal.io.ByteWriter;
 import dev.ironwright.runtime.internal.net.Administrators;
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
+import dev.ironwright.runtime.internal.schema.StoredSchema;
 import dev.ironwright.runtime.internal.session.RequestFailure;
 import dev.ironwright.runtime.internal.status.ServerEventLogger;
 import dev.ironwright.runtime.internal.status.ServerLog;
@@ -223,6 +224,8 @@ final class AdminService {
         if (!durableHost.upgradeBaseline.isEmpty()) {
             identityProperties.put(UpgradeCheck.BASELINE_DIGEST_KEY, durableHost.upgradeBaseline);
         }
+        durableHost.assumedClients.ifPresent(
+                it -> identityProperties.put(StoredSchema.CLIENTS_KEY, it));
         long incarnation = hostLoop.incarnation();
         var imageFuture = new CompletableFuture<byte[]>();
         imagesByConnection.put(connection, imageFuture);

@@ -8,6 +8,8 @@ import dev.ironwright.runtime.internal.host.HostSnapshot;
 import dev.ironwright.runtime.internal.host.Rebuilding;
 import dev.ironwright.runtime.internal.host.Snapshots;
 import dev.ironwright.runtime.internal.host.UpgradeCheck;
+import dev.ironwright.runtime.internal.schema.IdentityKeys;
+import dev.ironwright.runtime.internal.schema.StoredSchema;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +86,9 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
         var images = new ArrayList<>(BackupFile.read(file));
         images.replaceAll(image -> image.withProperty("cluster", configuration.name()));
         checkCompatible(configuration.servers().getFirst(), images.getFirst());
+        for (var server : servers) {
+            requireConvertible(server, images.get(configuration.servers().indexOf(server)));
+        }
         assignIncarnations(
                 images,
                 images.stream()
@@ -96,6 +101,16 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
         try (var installer = new DirectoryInstaller()) {
             installer.prepare(dataDirectories(servers), FolderDisk::open);
             installImages(installer, images, servers);
+        }
+    }
+
+    /// Tries the conversion that the server makes when it starts on an image of other code.
+    private void requireConvertible(HostName server, ServerImage image) throws IOException {
+        if (!image.property(IdentityKeys.CODE_DIGEST).equals(hostCode.codeDigest())) {
+            var setup = hostSetup(server);
+            var replay = new DurableHost(setup).journalReplayer();
+            replay.begin(image.properties(), setup.identityInCluster(configuration.name()), false);
+            replay.snapshot(image.encodedSnapshot());
         }
     }
 
@@ -175,6 +190,10 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
             properties.put(
                     UpgradeCheck.BASELINE_DIGEST_KEY,
                     newestBaselineImage.property(UpgradeCheck.BASELINE_DIGEST_KEY));
+            properties.replaceAll((key, value) ->
+                    key.equals(StoredSchema.CLIENTS_KEY)
+                            ? newestBaselineImage.properties().getOrDefault(key, value)
+                            : value);
             var image =
                     new ServerImage(
                             0, properties, rebuildSnapshot(server, survivorViews, timeMillis));
@@ -217,7 +236,7 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
     }
 
     private DurableHost restoreHost(HostName server, ServerImage image) throws IOException {
-        if (!image.property(UpgradeCheck.CODE_DIGEST_KEY).equals(hostCode.codeDigest())) {
+        if (!image.property(IdentityKeys.CODE_DIGEST).equals(hostCode.codeDigest())) {
             throw new IllegalArgumentException(
                     server
                             + " runs other code than this command. Use the servers' jar, or the"

@@ -1,8 +1,9 @@
 package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.internal.host.Snapshots;
-import dev.ironwright.runtime.internal.host.StoredTypeLayouts;
-import dev.ironwright.runtime.internal.host.UpgradeCheck;
+import dev.ironwright.runtime.internal.schema.ExportedSchema;
+import dev.ironwright.runtime.internal.schema.IdentityKeys;
+import dev.ironwright.runtime.internal.schema.StoredSchema;
 import dev.ironwright.runtime.internal.session.SessionHost;
 
 import java.io.IOException;
@@ -67,11 +68,14 @@ public record HostSetup(
 
     /// Returns the properties of a data directory: its owner, code, parameters and stored types.
     public Map<String, String> identity() {
-        var identityProperties = new TreeMap<>(StoredTypeLayouts.of(start()));
+        var hostClass = code.start(self, hosts, parameters).getClass();
+        var identityProperties =
+                new TreeMap<>(
+                        StoredSchema.propertiesOf(ExportedSchema.of(code.getClass()), hostClass));
         allParameters()
                 .forEach((name, value) ->
-                        identityProperties.put(UpgradeCheck.PARAMETER_KEY_PREFIX + name, value));
-        identityProperties.put(UpgradeCheck.CODE_DIGEST_KEY, code.codeDigest());
+                        identityProperties.put(IdentityKeys.PARAMETER_PREFIX + name, value));
+        identityProperties.put(IdentityKeys.CODE_DIGEST, code.codeDigest());
         identityProperties.put("format", STORAGE_FORMAT_VERSION);
         identityProperties.put("protocol", code.protocol());
         identityProperties.put("host", self.toString());

@@ -8,6 +8,7 @@ import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.LoopOptions;
 import dev.ironwright.runtime.Transport;
 import dev.ironwright.runtime.disk.DiskJournal;
+import dev.ironwright.runtime.internal.schema.IdentityKeys;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +17,7 @@ import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -40,11 +42,12 @@ final class RecoveryFaultInjector {
             return;
         }
         try {
-            var expectedState = recoverState(setup, disk.copy(), transport).orElseThrow();
+            var expectedState =
+                    recoverState(setup, setup.identity(), disk.copy(), transport).orElseThrow();
             var damagedDisk = disk.copy();
             var fileName = damagedDisk.names().get(random.nextInt(damagedDisk.names().size()));
             damageFile(damagedDisk, fileName);
-            if (!recoverState(setup, damagedDisk, transport)
+            if (!recoverState(setup, setup.identity(), damagedDisk, transport)
                     .orElse(expectedState)
                     .equals(expectedState)) {
                 throw new AssertionError(
@@ -58,7 +61,10 @@ final class RecoveryFaultInjector {
                             setup.self(),
                             setup.hosts(),
                             setup.parameters());
-            var _ = recoverState(editedSetup, disk.copy(), transport);
+            // The proxy hides the generated classes, and thus the schema.
+            var editedIdentity = setup.identity();
+            editedIdentity.put(IdentityKeys.CODE_DIGEST, editedSetup.code().codeDigest());
+            var _ = recoverState(editedSetup, editedIdentity, disk.copy(), transport);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -84,9 +90,12 @@ final class RecoveryFaultInjector {
     /// Recovers a server from the disk and returns its clock and state as text, or empty if
     /// the server refuses to start.
     private Optional<String> recoverState(
-            HostSetup setup, SimulatedDisk disk, Transport transport) {
+            HostSetup setup,
+            Map<String, String> identity,
+            SimulatedDisk disk,
+            Transport transport) {
         try (var journal =
-                DiskJournal.open(disk, setup.identity(), random, Long.MAX_VALUE, Runnable::run)) {
+                DiskJournal.open(disk, identity, random, Long.MAX_VALUE, Runnable::run)) {
             var hostLoop =
                     HostLoop.open(
                             setup,

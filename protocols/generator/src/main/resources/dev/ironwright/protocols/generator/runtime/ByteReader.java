@@ -252,7 +252,8 @@ public final class ByteReader {
     /// Throws if a collection marked this way has duplicate keys or is in the default sort
     /// order.
     private boolean keepsOrder(int size, Set<?> keys) throws MalformedMessageException {
-        if (size < 0 && (keys.size() != ~size || ValueOrder.isSorted(keys))) {
+        // In a converted snapshot, the default order may have become the collection's own.
+        if (size < 0 && (keys.size() != ~size || !mayEndEarly && ValueOrder.isSorted(keys))) {
             throw malformed("an ordered collection has duplicates or is in the default order");
         }
         return size < 0;

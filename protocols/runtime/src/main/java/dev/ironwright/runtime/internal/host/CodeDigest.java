@@ -2,6 +2,8 @@ package dev.ironwright.runtime.internal.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ironwright.runtime.internal.io.TextDigest;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
@@ -36,13 +38,10 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicConstantDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -114,15 +113,6 @@ public final class CodeDigest {
         return DIGESTS_BY_CLASS.get(rootClass);
     }
 
-    static String hash(String text) {
-        try {
-            var digestBytes = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-            return HexFormat.of().formatHex(digestBytes, 0, 8);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-        }
-    }
-
     private String computeDigest() throws IOException {
         var parser =
                 ClassFile.of(
@@ -142,7 +132,7 @@ public final class CodeDigest {
                 }
             }
         }
-        return hash(String.join("\n", memberDescriptions));
+        return TextDigest.of(String.join("\n", memberDescriptions));
     }
 
     private byte[] readResource(String resourceName) throws IOException {

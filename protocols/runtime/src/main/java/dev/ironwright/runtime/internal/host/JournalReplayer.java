@@ -4,6 +4,7 @@ import dev.ironwright.runtime.Host.Reception;
 import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.schema.StoredSchema;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,6 +20,7 @@ final class JournalReplayer implements Journal.Replay {
     private final DurableHost durableHost;
     private HostSetup setup;
     private UpgradeCheck upgrade;
+    private StoredSchema.Reading reading = StoredSchema.Reading.UNCHANGED;
     private Optional<ScopedValue<Boolean>> legacyHashOrderFlag = Optional.empty();
 
     JournalReplayer(DurableHost durableHost, HostSetup setup) {
@@ -35,6 +37,7 @@ final class JournalReplayer implements Journal.Replay {
             throws IOException {
         upgrade = new UpgradeCheck(setup, storedProperties, currentProperties, forced);
         upgrade.rejectUnsafeChanges();
+        reading = upgrade.reading();
         legacyHashOrderFlag = upgrade.legacyHashOrderFlag();
         if (!storedProperties.equals(currentProperties)) {
             setup = upgrade.previousSetup();
@@ -44,7 +47,9 @@ final class JournalReplayer implements Journal.Replay {
 
     @Override
     public Optional<Journal.Migration> finish() throws IOException {
-        var properties = upgrade.propertiesToStore(durableHost.host);
+        var properties = upgrade.propertiesToStore(durableHost.host, reading);
+        durableHost.assumedClients = Optional.ofNullable(properties.get(StoredSchema.CLIENTS_KEY));
+        durableHost.convertedTypes = reading.changes();
         durableHost.upgradeBaseline = properties.getOrDefault(UpgradeCheck.BASELINE_DIGEST_KEY, "");
         if (properties.equals(upgrade.storedProperties()) && !upgrade.isForced()) {
             return Optional.empty();
@@ -58,13 +63,14 @@ final class JournalReplayer implements Journal.Replay {
 
     @Override
     public void snapshot(byte[] snapshotBytes) throws IOException {
-        runWithStoredHashOrder(() -> HostSnapshot.restoreInto(snapshotBytes, durableHost, setup));
+        var converted = new SnapshotConversion(setup, reading).apply(snapshotBytes);
+        runWithStoredHashOrder(() -> HostSnapshot.restoreInto(converted, durableHost, setup));
         durableHost.journalBuffer().reset(durableHost.timeMillis);
     }
 
     @Override
     public void changes(ByteBuffer journalRecords) throws IOException {
-        upgrade.checkReplayAllowed();
+        upgrade.checkReplayAllowed(reading);
         durableHost.host.supervise(ActionFailures.DURING_REPLAY);
         durableHost.lastReplayedChecksum = JournalBuffer.checksum(journalRecords);
         runWithStoredHashOrder(() -> replayRecords(new ByteReader(journalRecords)));

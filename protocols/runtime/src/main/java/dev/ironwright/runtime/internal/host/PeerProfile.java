@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.runtime.internal.schema.IdentityKeys;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,11 +25,11 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
     static PeerProfile of(DurableHost host, long incarnation) {
         var hostCode = host.setup().code();
         var settings = new TreeMap<String, String>();
-        settings.put(UpgradeCheck.CODE_DIGEST_KEY, hostCode.codeDigest());
+        settings.put(IdentityKeys.CODE_DIGEST, hostCode.codeDigest());
         var fixedParameters = host.setup().allParameters();
         fixedParameters.keySet().removeAll(hostCode.tuningParameters());
         fixedParameters.forEach(
-                (name, value) -> settings.put(UpgradeCheck.PARAMETER_KEY_PREFIX + name, value));
+                (name, value) -> settings.put(IdentityKeys.PARAMETER_PREFIX + name, value));
         if (!host.upgradeBaseline.isEmpty()) {
             settings.put(UpgradeCheck.BASELINE_DIGEST_KEY, host.upgradeBaseline);
         }

@@ -3,6 +3,10 @@ package dev.ironwright.runtime.internal.host;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.internal.io.TextDigest;
+import dev.ironwright.runtime.internal.schema.ExportedSchema;
+import dev.ironwright.runtime.internal.schema.IdentityKeys;
+import dev.ironwright.runtime.internal.schema.StoredSchema;
 
 import java.io.IOException;
 import java.util.Map;
@@ -20,9 +24,6 @@ public record UpgradeCheck(
         Map<String, String> storedProperties,
         Map<String, String> currentProperties,
         boolean isForced) {
-
-    public static final String CODE_DIGEST_KEY = "code";
-    public static final String PARAMETER_KEY_PREFIX = "parameter ";
 
     /// The digest of the replicated state machine when the code last changed.
     public static final String BASELINE_DIGEST_KEY = "upgrade state";
@@ -51,10 +52,10 @@ public record UpgradeCheck(
     /// Compares two values of a property, ignoring the spelling of parameters, and the values of
     /// those that no server code reads.
     static boolean isSameValue(HostCode code, String propertyKey, String first, String second) {
-        if (!propertyKey.startsWith(PARAMETER_KEY_PREFIX)) {
+        if (!propertyKey.startsWith(IdentityKeys.PARAMETER_PREFIX)) {
             return first.equals(second);
         }
-        var name = propertyKey.substring(PARAMETER_KEY_PREFIX.length());
+        var name = propertyKey.substring(IdentityKeys.PARAMETER_PREFIX.length());
         return code.canonicalParameter(name, first).equals(code.canonicalParameter(name, second))
                 || UnreadParameters.of(code.getClass()).contains(name);
     }
@@ -67,31 +68,42 @@ public record UpgradeCheck(
                             .formatted(storedValue, currentValue, setup.self()));
         }
         var tuningParameters = new TreeSet<>(setup.code().tuningParameters());
-        if (propertyKey.startsWith(PARAMETER_KEY_PREFIX)
+        if (propertyKey.startsWith(IdentityKeys.PARAMETER_PREFIX)
                 && !tuningParameters.contains(
-                        propertyKey.substring(PARAMETER_KEY_PREFIX.length()))) {
+                        propertyKey.substring(IdentityKeys.PARAMETER_PREFIX.length()))) {
             throw new IOException(
                     "%s is %s, but the data directory was written with %s. Restore that value. Only parameters marked @Tuning can change: %s"
                             .formatted(propertyKey, currentValue, storedValue, tuningParameters));
         }
-        if (propertyKey.startsWith(StoredTypeLayouts.TYPE_KEY_PREFIX)
-                && !currentValue.startsWith(storedValue)) {
-            throw new IOException(
-                    "stored %s has changed from %s to %s. Restore its declaration, and append a new case or state component instead."
-                            .formatted(propertyKey, storedValue, currentValue));
+    }
+
+    /// Returns how the stored types are read.
+    ///
+    /// @throws IOException if they might be misread
+    StoredSchema.Reading reading() throws IOException {
+        var code = setup.code();
+        var hostClass = code.start(setup.self(), setup.hosts(), setup.parameters()).getClass();
+        var firstExport = ExportedSchema.of(code.getClass()).first();
+        var writer = hasCodeChanged() ? StoredSchema.Writer.OTHER : StoredSchema.Writer.SAME;
+        // A built-in service names its releases, except for those that had no digest.
+        if (!storedProperties.containsKey(IdentityKeys.CODE_DIGEST)
+                && code.compatibleCodeDigests().isEmpty()) {
+            writer = StoredSchema.Writer.UNKNOWN;
         }
+        return new StoredSchema(storedProperties, currentProperties, firstExport, hostClass)
+                .reading(writer, isForced);
     }
 
     /// Returns whether the code that wrote the data directory may behave differently from this
     /// code. Returns false if the directory stores no code digest, as in early releases.
     private boolean hasCodeChanged() {
-        var storedDigest = storedProperties.get(CODE_DIGEST_KEY);
+        var storedDigest = storedProperties.get(IdentityKeys.CODE_DIGEST);
         return storedDigest != null && !behavesLike(storedDigest);
     }
 
     /// Returns whether this code has the given digest or is declared compatible with it.
     private boolean behavesLike(String codeDigest) {
-        var currentDigest = currentProperties.get(CODE_DIGEST_KEY);
+        var currentDigest = currentProperties.get(IdentityKeys.CODE_DIGEST);
         return codeDigest.equals(currentDigest)
                 || currentDigest != null
                         && currentDigest.equals(
@@ -99,16 +111,21 @@ public record UpgradeCheck(
     }
 
     /// Rejects replaying a journal through code that may behave differently from its writer.
-    void checkReplayAllowed() throws IOException {
+    void checkReplayAllowed(StoredSchema.Reading reading) throws IOException {
+        if (!reading.canReplay()) {
+            throw new IOException(
+                    "the code has changed, and so have its types, so it cannot replay the journal. Start %s with the previous code, stop it with SIGTERM, then upgrade."
+                            .formatted(setup.self()));
+        }
         if (!hasCodeChanged() || isForced) {
             return;
         }
-        var storedDigest = storedProperties.getOrDefault(CODE_DIGEST_KEY, "");
+        var storedDigest = storedProperties.getOrDefault(IdentityKeys.CODE_DIGEST, "");
         var declaredDigest = setup.code().compatibleCodeDigests().get(storedDigest);
         throw new IOException(
                 "the code has changed (digest %s, was %s), and replaying the journal through it could change acknowledged results. Start %s with the previous code, stop it with SIGTERM, then upgrade. %s"
                         .formatted(
-                                currentProperties.get(CODE_DIGEST_KEY),
+                                currentProperties.get(IdentityKeys.CODE_DIGEST),
                                 storedDigest,
                                 setup.self(),
                                 declaredDigest == null
@@ -120,8 +137,9 @@ public record UpgradeCheck(
 
     /// Returns the likely cause of a replay that differs from the recorded run, and the remedy.
     String replayMismatchAdvice() {
-        var storedDigest = storedProperties.get(CODE_DIGEST_KEY);
-        if (storedDigest == null || storedDigest.equals(currentProperties.get(CODE_DIGEST_KEY))) {
+        var storedDigest = storedProperties.get(IdentityKeys.CODE_DIGEST);
+        if (storedDigest == null
+                || storedDigest.equals(currentProperties.get(IdentityKeys.CODE_DIGEST))) {
             return "The code may depend on time, randomness or its environment. Restore that environment, or replace %s."
                     .formatted(setup.self());
         }
@@ -133,7 +151,7 @@ public record UpgradeCheck(
     /// was written by a release without code digests, which used that order.
     @SuppressWarnings("unchecked")
     Optional<ScopedValue<Boolean>> legacyHashOrderFlag() {
-        if (storedProperties.isEmpty() || storedProperties.containsKey(CODE_DIGEST_KEY)) {
+        if (storedProperties.isEmpty() || storedProperties.containsKey(IdentityKeys.CODE_DIGEST)) {
             return Optional.empty();
         }
         var generatedClass = setup.code().getClass();
@@ -155,23 +173,26 @@ public record UpgradeCheck(
         var parameters = setup.allParameters();
         parameters.putAll(setup.code().parameters());
         parameters.putAll(setup.code().legacyParameters());
-        parameters.replaceAll(
-                (name, value) -> storedProperties.getOrDefault(PARAMETER_KEY_PREFIX + name, value));
+        parameters.replaceAll((name, value) ->
+                storedProperties.getOrDefault(IdentityKeys.PARAMETER_PREFIX + name, value));
         return new HostSetup(setup.code(), setup.self(), setup.hosts(), parameters);
     }
 
     /// Returns the properties to store for the recovered host.
-    Map<String, String> propertiesToStore(Host host) {
+    Map<String, String> propertiesToStore(Host host, StoredSchema.Reading reading) {
         var newProperties = new TreeMap<>(currentProperties);
+        newProperties.replace(StoredSchema.CLIENTS_KEY, reading.clients());
         if (isForced) {
             return newProperties;
         }
         if (!hasCodeChanged()) {
             // Compatible code keeps the baseline, so a lagging replica can still catch up.
-            storedProperties.forEach(newProperties::putIfAbsent);
+            var kept = new TreeMap<>(storedProperties);
+            kept.keySet().removeIf(StoredSchema::describesType);
+            kept.forEach(newProperties::putIfAbsent);
             return newProperties;
         }
-        var stateDigest = host.stateMachine().map(CodeDigest::hash).orElse("");
+        var stateDigest = host.stateMachine().map(TextDigest::of).orElse("");
         var baselineDigest = storedProperties.getOrDefault(BASELINE_DIGEST_KEY, "");
         if (stateDigest.equals(baselineDigest)
                 && behavesLike(storedProperties.getOrDefault(PREVIOUS_CODE_DIGEST_KEY, ""))) {
@@ -181,7 +202,8 @@ public record UpgradeCheck(
         } else {
             newProperties.put(BASELINE_DIGEST_KEY, stateDigest);
             newProperties.put(
-                    PREVIOUS_CODE_DIGEST_KEY, storedProperties.getOrDefault(CODE_DIGEST_KEY, ""));
+                    PREVIOUS_CODE_DIGEST_KEY,
+                    storedProperties.getOrDefault(IdentityKeys.CODE_DIGEST, ""));
             newProperties.put(PREVIOUS_BASELINE_KEY, baselineDigest);
         }
         return newProperties;

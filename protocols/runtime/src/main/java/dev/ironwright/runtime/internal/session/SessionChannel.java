@@ -3,6 +3,7 @@ package dev.ironwright.runtime.internal.session;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
 import dev.ironwright.runtime.internal.io.Outbox;
+import dev.ironwright.runtime.internal.io.Rewriter;
 
 import java.io.IOException;
 import java.util.List;
@@ -89,6 +90,11 @@ final class SessionChannel {
         return frame.frameType() == SessionFrame.POLL_FRAME
                 || frame.sequenceNumber() - frame.oldestRetainedSequence()
                         >= UNACKED_MESSAGES_BEFORE_ACK;
+    }
+
+    /// Replaces the unacknowledged messages.
+    void rewrite(Rewriter rewriter) throws IOException {
+        outbox.restore(outbox.firstSequence(), Rewriter.all(outbox.messages(), rewriter));
     }
 
     void write(ByteWriter out) {

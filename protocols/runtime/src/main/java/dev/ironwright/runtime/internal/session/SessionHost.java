@@ -7,6 +7,7 @@ import dev.ironwright.runtime.ReplicaView;
 import dev.ironwright.runtime.StepListener;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
+import dev.ironwright.runtime.internal.io.Rewriter;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +57,10 @@ public final class SessionHost implements Host {
     }
 
     public static SessionHost restore(HostSetup setup, byte[] snapshotBytes) throws IOException {
-        var in = new ByteReader(ByteBuffer.wrap(snapshotBytes));
-        boolean hasSessions = snapshotBytes.length > Long.BYTES && in.readLong() == SNAPSHOT_MAGIC;
+        boolean hasSessions = hasSessions(snapshotBytes);
+        var in =
+                new ByteReader(
+                        ByteBuffer.wrap(snapshotBytes).position(hasSessions ? Long.BYTES : 0));
         var wrappedState = hasSessions ? in.readBytes() : snapshotBytes;
         var restoredHost =
                 new SessionHost(
@@ -84,6 +87,30 @@ public final class SessionHost implements Host {
             }
         }
         return restoredHost;
+    }
+
+    /// Returns whether a state was encoded by this class, rather than by the host that it wraps.
+    public static boolean hasSessions(byte[] state) {
+        return state.length > Long.BYTES && ByteBuffer.wrap(state).getLong() == SNAPSHOT_MAGIC;
+    }
+
+    /// Rewrites the model's state and the unacknowledged replies, in a state of either form.
+    public static byte[] convert(byte[] state, Rewriter innerState, Rewriter reply)
+            throws IOException {
+        if (!hasSessions(state)) {
+            return innerState.apply(state);
+        }
+        var in = new ByteReader(ByteBuffer.wrap(state).position(Long.BYTES));
+        var wrappedState = innerState.apply(in.readBytes());
+        var table = new ByteReader(ByteBuffer.wrap(in.readBytes()));
+        var out = new ByteWriter(64).putVarLong(table.readVarLong());
+        while (table.hasMore()) {
+            out.putHostName(table.readHostName()).put(table.readUnsignedByte());
+            var channel = SessionChannel.read(table);
+            channel.rewrite(reply);
+            channel.write(out);
+        }
+        return encode(wrappedState, out.finish());
     }
 
     private int clientTypeOf(HostName client) {
@@ -277,12 +304,15 @@ public final class SessionHost implements Host {
                 channel.write(out.putHostName(client).put(clientTypeOf(client))));
         var sessionTableBytes = out.finish();
         var wrappedState = innerHost.state();
-        return () ->
-                new ByteWriter(64)
-                        .putLong(SNAPSHOT_MAGIC)
-                        .putBytes(wrappedState.get())
-                        .putBytes(sessionTableBytes)
-                        .finish();
+        return () -> encode(wrappedState.get(), sessionTableBytes);
+    }
+
+    private static byte[] encode(byte[] wrappedState, byte[] sessionTable) {
+        return new ByteWriter(64)
+                .putLong(SNAPSHOT_MAGIC)
+                .putBytes(wrappedState)
+                .putBytes(sessionTable)
+                .finish();
     }
 
     @Override

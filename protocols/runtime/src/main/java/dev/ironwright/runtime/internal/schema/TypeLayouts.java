@@ -1,32 +1,51 @@
-package dev.ironwright.runtime.internal.host;
-
-import dev.ironwright.runtime.Host;
+package dev.ironwright.runtime.internal.schema;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
-/// Describes the types of a generated host's state and messages. Their encoding is positional, so
-/// a reordered record would decode without an error but with the wrong meaning.
-public final class StoredTypeLayouts {
+/// Describes a host's types by reflection. Code without a [Schema] stores these layouts instead.
+/// They reveal most changes, but they lack the tags, so they cannot convert data.
+final class TypeLayouts {
 
     static final String TYPE_KEY_PREFIX = "type ";
+
+    private static final Pattern MEMBER_NAME = Pattern.compile("([^ ;]+);");
 
     private final Class<?> hostClass;
     private final Map<String, String> layoutsByType = new TreeMap<>();
 
-    private StoredTypeLayouts(Class<?> hostClass) {
+    private TypeLayouts(Class<?> hostClass) {
         this.hostClass = hostClass;
     }
 
     /// Returns a layout for each type. New code can read stored data if each of its layouts
     /// starts with the stored one; a layout that cannot grow is enclosed in parentheses.
-    public static Map<String, String> of(Host host) {
-        var layoutCollector = new StoredTypeLayouts(host.getClass());
-        layoutCollector.collectLayouts(host.getClass().getGenericSuperclass());
+    static Map<String, String> of(Class<?> hostClass) {
+        var layoutCollector = new TypeLayouts(hostClass);
+        layoutCollector.collectLayouts(hostClass.getGenericSuperclass());
         return layoutCollector.layoutsByType;
+    }
+
+    /// Returns the names of a layout's components, constants or cases.
+    static List<String> memberNames(String layout) {
+        return MEMBER_NAME.matcher(layout).results().map(it -> it.group(1)).toList();
+    }
+
+    /// Returns the keys of the schema's entries that may describe a layout's type.
+    static List<String> candidateKeys(Schema schema, String layoutKey) {
+        var name = Schema.simpleName(layoutKey);
+        boolean isState = layoutKey.matches(".*\\.Running[^.]+\\$Saved");
+        return schema.entries().keySet().stream()
+                .filter(key ->
+                        isState
+                                ? key.startsWith(Schema.STATE)
+                                : Schema.simpleName(Schema.nameOf(key)).equals(name))
+                .toList();
     }
 
     private void collectLayouts(Type type) {
