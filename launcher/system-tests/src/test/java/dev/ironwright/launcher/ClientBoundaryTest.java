@@ -104,14 +104,17 @@ class ClientBoundaryTest {
     @ParameterizedTest
     @ValueSource(strings = {"UNORDERED_DUPLICATING", "ORDERED"})
     void clientCannotSendAPeersMessage(String network) throws Exception {
+        var source =
+                ModelVersions.edited(
+                        BankCluster.source(),
+                        "Caller.class, Request.class",
+                        "Caller.class, Copy.class",
+                        ".mayStop()",
+                        ".over(Network." + network + ")");
+        // Without a schema, the client passes for one of the servers' model.
         var impostor =
-                BankCluster.compile(
-                        folder.resolve("impostor"),
-                        source ->
-                                source.replace(
-                                                "Caller.class, Request.class",
-                                                "Caller.class, Copy.class")
-                                        .replace(".mayStop()", ".over(Network." + network + ")"));
+                ModelVersions.compile(
+                        ModelVersions.withoutSchema(ModelVersions.project(source)), folder);
         try (var cluster = new BankCluster(compileOver(network), folder, 2);
                 var client = cluster.connect(impostor)) {
             var response = client.ask("Copy 5".getBytes(UTF_8));

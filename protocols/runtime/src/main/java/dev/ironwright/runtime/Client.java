@@ -109,8 +109,8 @@ public final class Client implements AutoCloseable {
                 ServerConnections.of(
                         configuration,
                         Math.min(
-                                maxInFlight + SPARE_SESSION_COUNT,
-                                ServerConnections.MOST_SESSIONS));
+                                maxInFlight + SPARE_SESSION_COUNT, ServerConnections.MOST_SESSIONS),
+                        Optional.of(hostCode));
         var client = new Client(hostCode, configuration, maxInFlight, connections);
         connections.every(TICK_MILLIS, client::tick);
         return client;

@@ -6,6 +6,8 @@ import dev.ironwright.runtime.disk.NoJournal;
 import dev.ironwright.runtime.internal.config.SlowHeartbeats;
 import dev.ironwright.runtime.internal.config.StoreQuota;
 import dev.ironwright.runtime.internal.redis.RedisListener;
+import dev.ironwright.runtime.internal.schema.ExportedSchema;
+import dev.ironwright.runtime.internal.session.ClientTranslation;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
 import java.io.IOException;
@@ -86,6 +88,10 @@ public final class RunningServer implements AutoCloseable {
         }
         redisListener.ifPresent(status::include);
         transport.attachAdminService(adminService);
+        transport.translateClients(
+                ClientTranslation.Versions.of(
+                        ExportedSchema.of(setup.code().getClass()),
+                        hostLoop.durableHost().assumedClients));
         transport.start(
                 configuration,
                 new TcpTransport.Runner(
@@ -153,6 +159,10 @@ public final class RunningServer implements AutoCloseable {
                             .formatted(
                                     startupDescription,
                                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
+            hostLoop.durableHost()
+                    .convertedTypes
+                    .forEach(change ->
+                            ServerLog.info(warningSink, "converted the stored data: " + change));
             return new RunningServer(setup, configuration, resources, hostLoop);
         } catch (IOException | RuntimeException e) {
             transport.close();

@@ -8,12 +8,16 @@ import dev.ironwright.runtime.internal.net.Endpoint;
 import dev.ironwright.runtime.internal.net.Greeting;
 import dev.ironwright.runtime.internal.net.PeerRejectedException;
 import dev.ironwright.runtime.internal.net.Tls;
+import dev.ironwright.runtime.internal.schema.ExportedSchema;
+import dev.ironwright.runtime.internal.schema.MessageSignatures;
+import dev.ironwright.runtime.internal.schema.Schema;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
@@ -30,6 +34,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
     private static final int MAX_RESPONSE_BYTES = 1 << 28;
 
     private final Greeting greeting;
+    private final Optional<HostCode> code;
     private final ClusterConfiguration configuration;
     private final Endpoint endpoint;
     private final Map<HostName, Connection> connectionsByServer = new HashMap<>();
@@ -53,7 +58,11 @@ public final class ServerConnections implements Executor, AutoCloseable {
     }
 
     private ServerConnections(
-            ClusterConfiguration configuration, int sessionCount, Endpoint endpoint) {
+            ClusterConfiguration configuration,
+            int sessionCount,
+            Endpoint endpoint,
+            Optional<HostCode> code) {
+        this.code = code;
         this.configuration = configuration;
         this.endpoint = endpoint;
         var random = ThreadLocalRandom.current();
@@ -61,12 +70,14 @@ public final class ServerConnections implements Executor, AutoCloseable {
                 new HostName(
                         ConnectionRegistry.CLIENT_ROLE,
                         random.nextInt(Integer.MAX_VALUE - sessionCount));
+        var schema = code.map(it -> ExportedSchema.of(it.getClass()).current()).orElse(Schema.NONE);
         greeting =
                 new Greeting(
                         Greeting.ClusterIdentity.of(configuration),
                         firstClientName,
                         sessionCount,
-                        random.nextLong());
+                        random.nextLong(),
+                        MessageSignatures.of(schema).text());
     }
 
     /// Creates an instance that connects when [#start] is called.
@@ -75,21 +86,28 @@ public final class ServerConnections implements Executor, AutoCloseable {
     /// @throws IOException if the TLS certificates cannot be loaded
     public static ServerConnections of(ClusterConfiguration configuration, int sessionCount)
             throws IOException {
+        return of(configuration, sessionCount, Optional.empty());
+    }
+
+    /// Creates an instance that tells the servers what the messages of the code mean.
+    static ServerConnections of(
+            ClusterConfiguration configuration, int sessionCount, Optional<HostCode> code)
+            throws IOException {
         var endpoint = new Endpoint(ConnectionRegistry.CLIENT_ROLE, Tls.of(configuration));
-        return new ServerConnections(configuration, sessionCount, endpoint);
+        return new ServerConnections(configuration, sessionCount, endpoint, code);
     }
 
     /// Creates connections for another client, which share this thread and are closed with
     /// these.
     public ServerConnections beside(int sessionCount) {
         return new ServerConnections(
-                configuration, sessionCount, endpoint.newEndpointOnSameThread());
+                configuration, sessionCount, endpoint.newEndpointOnSameThread(), code);
     }
 
     /// Returns connections with new session names, on the same thread and closed with these.
     ServerConnections withNewSessionNames() {
         var newConnections =
-                new ServerConnections(configuration, greeting.sessionCount(), endpoint);
+                new ServerConnections(configuration, greeting.sessionCount(), endpoint, code);
         newConnections.errorsByServer.putAll(errorsByServer);
         return newConnections;
     }
@@ -211,6 +229,16 @@ public final class ServerConnections implements Executor, AutoCloseable {
         endpoint.close();
     }
 
+    /// Returns whether a server without a schema might misread this client's requests.
+    private boolean needsCheckingServer() {
+        if (greeting.messages().isEmpty()) {
+            return false;
+        }
+        var hostCode = code.orElseThrow();
+        return !ExportedSchema.of(hostCode.getClass()).matchesServersWithoutSchema()
+                && !hostCode.compatibleCodeDigests().containsValue(hostCode.codeDigest());
+    }
+
     /// The client's side of the connection to one server.
     private final class ConnectionHandler implements Connection.EventHandler {
 
@@ -231,6 +259,12 @@ public final class ServerConnections implements Executor, AutoCloseable {
             greeting.checkSameCluster(peerGreeting);
             peerGreeting.checkSender(server);
             Tls.checkCertificateName(connection.channel(), server);
+            if (peerGreeting.messages().isEmpty() && needsCheckingServer()) {
+                throw new PeerRejectedException(
+                        CloseReason.OTHER_CLUSTER,
+                        "the server is from a release that cannot check what this client's requests"
+                                + " mean; upgrade the servers before their clients");
+            }
             connectionsByServer.put(server, connection);
             errorsByServer.remove(server);
             listener.connected(server);

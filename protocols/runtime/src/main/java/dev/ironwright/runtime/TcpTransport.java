@@ -12,6 +12,8 @@ import dev.ironwright.runtime.internal.net.PeerRejectedException;
 import dev.ironwright.runtime.internal.net.ReplyBacklog;
 import dev.ironwright.runtime.internal.net.Tls;
 import dev.ironwright.runtime.internal.net.UdpFrameChannel;
+import dev.ironwright.runtime.internal.session.ClientTranslation;
+import dev.ironwright.runtime.internal.session.RequestFailure;
 
 import io.netty.channel.Channel;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +64,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final Map<HostName, String> errorsByServer = new TreeMap<>();
     private final ReplyBacklog replyBacklog = new ReplyBacklog(SEND_QUEUE_BYTES, TOTAL_REPLY_BYTES);
     private final PauseGuard pauseGuard = new PauseGuard(System.nanoTime());
+    private final Map<Connection, ClientTranslation> translations = new HashMap<>();
+    private ClientTranslation.Versions versions = ClientTranslation.Versions.NONE;
     private @Nullable Runner runner;
     private @Nullable AdminService adminService;
     private boolean isTurnScheduled;
@@ -139,6 +144,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
     /// Also serves administrative requests. Call it before [#start].
     void attachAdminService(AdminService service) {
         endpoint.loop().execute(() -> adminService = service);
+    }
+
+    /// Checks the clients' messages against the server's. Call it before [#start].
+    void translateClients(ClientTranslation.Versions newVersions) {
+        endpoint.loop().execute(() -> versions = newVersions);
     }
 
     private void dial(HostName server, InetSocketAddress serverAddress) {
@@ -243,9 +253,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
         if (isResponse && adminService != null) {
             adminService.onClientResponse(frame);
         }
+        var translation = translations.get(connection);
+        var reply = translation == null ? frame : translation.toClient(destination.index(), frame);
         boolean isQueued =
                 isResponse
-                        ? replyBacklog.send(connection, destination.index(), frame)
+                        ? replyBacklog.send(connection, destination.index(), reply)
                         : connection.send(destination.index(), frame);
         if (!isQueued) {
             lostFrameCount++;
@@ -313,10 +325,12 @@ public final class TcpTransport implements Transport, AutoCloseable {
             }
             registry.register(connection, peerGreeting);
             if (dialedServer == null) {
-                connection.send(0, greeting.encode());
+                connection.send(0, greeting.withMessages(versions.server().text()).encode());
                 connection.flush();
             }
             if (isClient(peerGreeting.sender())) {
+                versions.forClient(peerGreeting.messages())
+                        .ifPresent(it -> translations.put(connection, it));
                 if (registry.clientConnectionCount() > MAX_INLINE_CLIENTS) {
                     endpoint.offloadSocketIo(connection);
                 }
@@ -349,8 +363,23 @@ public final class TcpTransport implements Transport, AutoCloseable {
                 deliverFrame(sender, frame);
             } else if (!replyBacklog.admitsRequest(connection)) {
                 lostFrameCount++;
-            } else if (service == null || !service.rejectIfReserved(connection, sender, frame)) {
-                deliverFrame(sender, frame);
+            } else {
+                deliverRequest(connection, sender, frame);
+            }
+        }
+
+        private void deliverRequest(Connection connection, HostName client, byte[] frame) {
+            var translation = translations.get(connection);
+            try {
+                var request =
+                        translation == null ? frame : translation.toServer(client.index(), frame);
+                if (adminService == null
+                        || !adminService.rejectIfReserved(connection, client, request)) {
+                    deliverFrame(client, request);
+                }
+            } catch (IOException e) {
+                send(client, RequestFailure.encode(frame, String.valueOf(e.getMessage())));
+                flush();
             }
         }
 
@@ -371,6 +400,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
         @Override
         public void onClosed(Connection connection, CloseReason reason, String detail) {
             registry.unregister(connection);
+            translations.remove(connection);
             datagrams.ifPresent(udpTransport -> udpTransport.removeRoute(connection));
             endpoint.countClose(reason);
             if (adminService != null && runner != null) {

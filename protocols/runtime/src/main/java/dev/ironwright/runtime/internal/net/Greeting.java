@@ -12,7 +12,13 @@ import java.util.Map;
 /// @param sender the sender; for a client, the first of its session names
 /// @param sessionCount the number of consecutive session names of a client; 1 for a server
 /// @param processId a random ID that distinguishes two processes with the same name
-public record Greeting(ClusterIdentity cluster, HostName sender, int sessionCount, long processId) {
+/// @param messages the signatures of the sender's requests and replies; empty without a schema
+public record Greeting(
+        ClusterIdentity cluster,
+        HostName sender,
+        int sessionCount,
+        long processId,
+        String messages) {
 
     /// The maximum size of a greeting or refusal, in bytes.
     static final int MAX_BYTES = 1 << 16;
@@ -40,6 +46,14 @@ public record Greeting(ClusterIdentity cluster, HostName sender, int sessionCoun
         }
     }
 
+    public Greeting(ClusterIdentity cluster, HostName sender, int sessionCount, long processId) {
+        this(cluster, sender, sessionCount, processId, "");
+    }
+
+    public Greeting withMessages(String signatures) {
+        return new Greeting(cluster, sender, sessionCount, processId, signatures);
+    }
+
     public byte[] encode() {
         var text = new StringBuilder(VERSION_LINE).append('\n');
         appendKeyValue(text, "cluster", cluster.name);
@@ -51,6 +65,9 @@ public record Greeting(ClusterIdentity cluster, HostName sender, int sessionCoun
         appendKeyValue(text, "index", Integer.toString(sender.index()));
         appendKeyValue(text, "names", Integer.toString(sessionCount));
         appendKeyValue(text, "process", Long.toString(processId));
+        if (!messages.isEmpty()) {
+            appendKeyValue(text, "messages", messages);
+        }
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -123,7 +140,8 @@ public record Greeting(ClusterIdentity cluster, HostName sender, int sessionCoun
                     cluster,
                     sender,
                     sessionCount,
-                    Long.parseLong(valuesByKey.getOrDefault("process", "")));
+                    Long.parseLong(valuesByKey.getOrDefault("process", "")),
+                    valuesByKey.getOrDefault("messages", ""));
         } catch (NumberFormatException e) {
             throw new PeerRejectedException(
                     CloseReason.NO_HELLO, "the peer's greeting has an invalid number", e);

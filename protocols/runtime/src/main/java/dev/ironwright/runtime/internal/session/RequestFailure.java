@@ -58,7 +58,16 @@ public final class RequestFailure {
         }
     }
 
-    private static int checksum(byte[] frame) {
+    /// If a failure refers to the frame with the first checksum, makes it refer to the second.
+    static byte[] readdress(byte[] failure, int oldChecksum, int newChecksum) {
+        assert isFailure(failure);
+        var copy = ByteBuffer.wrap(failure.clone());
+        return copy.getInt(Integer.BYTES) == oldChecksum
+                ? copy.putInt(Integer.BYTES, newChecksum).array()
+                : failure;
+    }
+
+    static int checksum(byte[] frame) {
         var crc = new CRC32C();
         crc.update(frame);
         return (int) crc.getValue();

@@ -182,6 +182,7 @@ public final class RequestTracker {
             RequestFailure.throwIfPending(server, message, attempt, wasResent);
             return null;
         }
+        UnknownReplyException.throwIfEncodedBy(message);
         var reaction = session.hear(server, message);
         if (!isRequestAbandoned() || reaction.answer().isPresent()) {
             transmitAll(reaction.next());

@@ -202,7 +202,7 @@ public final class SessionPool implements ServerConnections.Listener {
         } catch (SessionExpiredException e) {
             requestNumberOffset += Math.max(0, e.floor() - firstRequestNumber());
             fail(tracker, e);
-        } catch (RequestFailedException e) {
+        } catch (RequestFailedException | UnknownReplyException e) {
             lastFailingServer = server;
             fail(tracker, e);
         }
