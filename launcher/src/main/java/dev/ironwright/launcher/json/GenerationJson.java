@@ -15,6 +15,7 @@ public record GenerationJson(
         String message,
         List<String> warnings,
         List<String> files,
+        List<String> upgrade,
         Optional<SimulationJson> simulation,
         Optional<VerificationJson> verification) {
 
@@ -101,6 +102,7 @@ public record GenerationJson(
                 result.writtenProject()
                         .map(GenerationResult.WrittenProject::filePaths)
                         .orElse(List.of()),
+                result.upgrade(),
                 result.trial().flatMap(SimulationJson::of),
                 result.verification().map(VerificationJson::of));
     }

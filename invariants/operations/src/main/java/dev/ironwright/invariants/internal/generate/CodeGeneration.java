@@ -17,6 +17,7 @@ import dev.ironwright.protocols.generator.Evidence;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.KeptEdits;
+import dev.ironwright.protocols.generator.UpgradePreview;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.generator.internal.TrialPlan;
@@ -96,14 +97,20 @@ public record CodeGeneration(
     /// @param control cancels the workflow before anything is written
     public GenerationResult run(Control control, Progress.Listener listener) {
         var instance = modelCheck.instance();
+        var upgrade =
+                new UpgradePreview(
+                        outputOptions.folder,
+                        loadedModel,
+                        Generator.generate(loadedModel, outputOptions.effectiveNames()));
         var project =
                 ServerParameters.withDefaults(
-                        Generator.generate(loadedModel, outputOptions.effectiveNames()),
+                        upgrade.project(),
                         ServerDefaults.serverDefaults(loadedModel, instance, explicitBounds));
         var edits =
                 outputOptions.keepsEditedFiles
                         ? KeptEdits.in(outputOptions.folder, complete(project, Optional.empty()))
                         : KeptEdits.NONE;
+        upgrade.requireMatchingCodec(edits);
         var editedFiles = edits.files();
         var search =
                 new ModelCheck(instance, modelCheck.searchPlan().withDeadlock(false).withAllCells())
@@ -137,6 +144,7 @@ public record CodeGeneration(
         if (!shortfalls.isEmpty()) {
             return document.unverifiedResult(shortfalls);
         }
+        document.addUpgrade(upgrade);
         return compareAndWrite(
                 VerificationReadme.addTo(project, verification, loadedModel),
                 edits,

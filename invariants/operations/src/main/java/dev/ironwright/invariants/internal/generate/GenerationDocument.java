@@ -27,6 +27,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.HandWritten;
 import dev.ironwright.protocols.generator.KeptEdits;
+import dev.ironwright.protocols.generator.UpgradePreview;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
@@ -54,6 +55,7 @@ final class GenerationDocument {
     private Optional<Verification> verification = Optional.empty();
     private Optional<ServerTrial> trial = Optional.empty();
     private ClaimEvidence evidence = ClaimEvidence.NONE;
+    private List<String> upgradeEffects = List.of();
 
     GenerationDocument(Report report, KeptEdits edits) {
         this.report = report;
@@ -79,6 +81,11 @@ final class GenerationDocument {
         } else {
             out.addText(note.toString());
         }
+    }
+
+    void addUpgrade(UpgradePreview upgrade) {
+        upgradeEffects = upgrade.effects();
+        upgrade.warnings().forEach(text -> warnings.add(Sentence.caution("Warning: ", text)));
     }
 
     void addProof(ProofDocument attempt) {
@@ -238,6 +245,10 @@ final class GenerationDocument {
             out.addText("Edited files that were kept:");
             editedFiles.paths().forEach(out::addCode);
         }
+        if (!upgradeEffects.isEmpty()) {
+            out.addText("Upgrade from the earlier export in this folder:");
+            upgradeEffects.forEach(out::addDetail);
+        }
         if (editedFiles.changed().containsKey("README.md")) {
             warnings.add(
                     Sentence.caution(
@@ -376,6 +387,7 @@ final class GenerationDocument {
                 writtenProject,
                 verification,
                 trial,
-                evidence);
+                evidence,
+                upgradeEffects);
     }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 /// @param verification the status of the claims, unless the check failed or was cancelled
 /// @param trial the trial of the servers, if the project has servers and matches the model
 /// @param evidence the earlier results, with those of this run
+/// @param upgrade what the servers will do with the earlier export's data and clients
 public record GenerationResult(
         Status status,
         ReportDocument document,
@@ -27,7 +28,8 @@ public record GenerationResult(
         Optional<WrittenProject> writtenProject,
         Optional<Verification> verification,
         Optional<ServerTrial> trial,
-        ClaimEvidence evidence) {
+        ClaimEvidence evidence,
+        List<String> upgrade) {
 
     /// A project on disk.
     ///

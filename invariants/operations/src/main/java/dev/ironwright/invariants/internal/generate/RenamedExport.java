@@ -43,9 +43,9 @@ final class RenamedExport {
                                 .isPresent();
         if (movesServer) {
             warnings.add(
-                    "the package has changed, and with it the identity of the servers' code and"
-                            + " stored types. Start them with empty data directories, or export"
-                            + " with the earlier --package.");
+                    "the package has changed, and with it the digest of the servers' code. Stop all"
+                            + " servers cleanly before you upgrade them, or export with the earlier"
+                            + " --package.");
         }
         if (editedFiles.changed().containsKey("pom.xml")) {
             warnings.add(

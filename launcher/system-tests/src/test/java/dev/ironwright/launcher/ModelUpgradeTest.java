@@ -1,0 +1,374 @@
+package dev.ironwright.launcher;
+
+import static dev.ironwright.launcher.ModelVersions.assertContains;
+import static dev.ironwright.launcher.ModelVersions.assertRejectedWithoutChanges;
+import static dev.ironwright.launcher.ModelVersions.compile;
+import static dev.ironwright.launcher.ModelVersions.edited;
+import static dev.ironwright.launcher.ModelVersions.load;
+import static dev.ironwright.launcher.ModelVersions.project;
+import static dev.ironwright.launcher.ModelVersions.todo;
+import static dev.ironwright.launcher.ModelVersions.withoutSchema;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
+
+import dev.ironwright.protocols.generator.GeneratedFile;
+import dev.ironwright.protocols.generator.GenerationException;
+import dev.ironwright.protocols.generator.KeptEdits;
+import dev.ironwright.protocols.generator.UpgradePreview;
+import dev.ironwright.protocols.generator.parts.SchemaFile;
+import dev.ironwright.runtime.ClientSession;
+import dev.ironwright.runtime.ClusterCommands;
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.RequestFailedException;
+import dev.ironwright.runtime.internal.host.DurableHost;
+import dev.ironwright.runtime.internal.host.HostSnapshot;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Combines the data, backups and clients of one version of a model with the servers of another.
+@Tag("integration")
+class ModelUpgradeTest {
+
+    private static final String[] ARCHIVE = {
+        "Node(List<Task> tasks)",
+        "Node(List<Task> archive, List<Task> tasks)",
+        "new Node(",
+        "new Node(List.of(), "
+    };
+    private static final String[] PING = {
+        "record Count(",
+        "record Ping(long id) implements Request {}\nrecord Count(",
+        "case Clear it",
+        "case Ping it -> reply(in, it.id, self.tasks);\ncase Clear it",
+        "new Task(it.text)",
+        "new Task(it.text.substring(1))"
+    };
+    private static final String[] RENAMED = {"Task(String text)", "Task(String title)"};
+    private static final String[] LARGER_REPLY = {
+        "Size(long id,", "Size(long id, @Default(\"6\") int extra,", "Size(id,", "Size(id, 5,"
+    };
+    private static final String[] DUPLICATING = {".over(Network.UNORDERED)", ""};
+
+    private static final Map<String, HostCode> CODE_BY_SOURCE = new HashMap<>();
+
+    @TempDir private static Path classes;
+    @TempDir private Path folder;
+
+    private static HostCode code(String source) throws IOException {
+        if (!CODE_BY_SOURCE.containsKey(source)) {
+            CODE_BY_SOURCE.put(source, compile(project(source), classes));
+        }
+        return CODE_BY_SOURCE.get(source);
+    }
+
+    private static HostCode released(String source) throws IOException {
+        return compile(withoutSchema(project(source)), classes);
+    }
+
+    /// Starts the server, sends a request, and stops the server.
+    private String ask(HostCode server, HostCode client, String request) throws Exception {
+        try (var cluster = new BankCluster(server, folder, 1);
+                var connected = cluster.connect(client)) {
+            var reply = connected.ask(request.getBytes(UTF_8), BankCluster.TIMEOUT);
+            return new String(reply, UTF_8).replaceFirst("id=\\d+, ", "");
+        }
+    }
+
+    private void assertTasks(int count, HostCode code, String request) throws Exception {
+        assertContains("tasks=" + count + "]", ask(code, code, request));
+    }
+
+    private void assertFails(String reason, HostCode server, HostCode client, String request) {
+        assertContains(
+                reason,
+                assertThrows(RequestFailedException.class, () -> ask(server, client, request))
+                        .getMessage());
+    }
+
+    private void assertRejected(String reason, HostCode code) throws IOException {
+        assertRejectedWithoutChanges(
+                reason, folder.resolve("data"), () -> ask(code, code, "Count"));
+    }
+
+    /// Earlier releases listed no types for a server with sessions, and the first had no digest.
+    private void removeProperties(String regex) throws IOException {
+        var identity = folder.resolve("data/node0/identity");
+        var text = Files.readString(identity).replaceAll("(?m)^(" + regex + "|crc32c) .*\\n?", "");
+        Files.writeString(
+                identity,
+                text + "crc32c %08x".formatted(Hashing.crc32c().hashString(text, UTF_8).asInt()));
+    }
+
+    @Test
+    void fieldInsertedBeforeTheLogKeepsIt() throws Exception {
+        assertTasks(1, code(todo()), "Append a");
+        assertTasks(2, code(todo(ARCHIVE)), "Append b");
+        assertRejected("Node.archive was removed", code(todo()));
+    }
+
+    @Test
+    void renamingNeedsAForcedStartWithoutOtherChanges() throws Exception {
+        assertTasks(1, code(todo()), "Append a");
+        assertRejected("Task.text was removed or renamed", code(todo(RENAMED)));
+        Files.createFile(folder.resolve("data/node0/force-recovery"));
+        assertRejected("only if nothing is added", code(edited(todo(RENAMED), ARCHIVE)));
+        assertTasks(1, code(todo(RENAMED)), "Count");
+    }
+
+    @Test
+    void journalIsNotReplayedWithOtherTagsEvenIfForced() throws Exception {
+        try (var cluster = new SteppedCluster(folder.resolve("data"), code(todo()), 1)) {
+            cluster.start(code(todo()), Map.of());
+            cluster.ask("Count");
+        }
+        Files.createFile(folder.resolve("data/node0/force-recovery"));
+        assertRejected("cannot replay the journal", code(todo(PING)));
+    }
+
+    @Test
+    void typeThatWasEditedInTheProjectIsRejected() throws Exception {
+        assertTasks(1, code(todo()), "Append a");
+        var path = "src/main/java/todo" + SchemaFile.PATH_SUFFIX;
+        var staleSchema = project(todo()).file(path).orElseThrow().text();
+        assertRejected(
+                "no schema that matches",
+                compile(project(todo(ARCHIVE)).withText(path, _ -> staleSchema), classes));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"type, has no schema", "type|code, does not match the types"})
+    void releasedDirectoryWithoutTypesOpensOnlyWithItsOwnCode(String absent, String reason)
+            throws Exception {
+        assertTasks(1, released(todo()), "Append a");
+        removeProperties(absent);
+        assertRejected(reason, code(todo(ARCHIVE)));
+        assertTasks(1, code(todo()), "Count");
+        assertTasks(1, code(todo(ARCHIVE)), "Count");
+    }
+
+    @Test
+    void releasedDirectoryWithTypesAcceptsOnlyAppendedComponents() throws Exception {
+        var source = todo(DUPLICATING);
+        var old = released(source);
+        try (var cluster = new SteppedCluster(folder.resolve("data"), old, 1)) {
+            cluster.start(old, Map.of());
+            cluster.ask("Append a");
+            cluster.stop();
+        }
+        assertRejected("Saved has changed", code(edited(source, ARCHIVE)));
+        var appended =
+                code(
+                        edited(
+                                source,
+                                "Node(List<Task> tasks)",
+                                "Node(List<Task> tasks, int n)",
+                                "Node(List.of())",
+                                "Node(List.of(), 1)",
+                                "Node(tasks)",
+                                "Node(tasks, 1)"));
+        assertTasks(1, appended, "Count");
+        assertFails("is unknown", appended, old, "Count");
+    }
+
+    @Test
+    void releasedExportInTheFolderExplainsItsDataAndItsClients() throws Exception {
+        var old = released(todo());
+        assertTasks(1, old, "Append a");
+        removeProperties("type");
+        var export = folder.resolve("export");
+        withoutSchema(project(todo()))
+                .withFile(new GeneratedFile("model-sources/Todo.java", todo()))
+                .writeTo(export);
+        assertContains("tasks=1]", ask(old, compile(export(todo()).project(), classes), "Count"));
+        var next = compile(export(edited(todo(ARCHIVE), PING)).project(), classes);
+
+        assertContains("tasks=1]", ask(next, old, "Count"));
+
+        Files.move(folder.resolve("data"), folder.resolve("old-data"));
+        assertTasks(1, next, "Append a");
+        assertContains("tasks=0]", ask(next, old, "Clear"));
+    }
+
+    private UpgradePreview export(String source) {
+        var preview = new UpgradePreview(folder.resolve("export"), load(source), project(source));
+        preview.project().writeTo(folder.resolve("export"));
+        return preview;
+    }
+
+    @Test
+    void exportWarnsUntilARejectedChangeIsUndone() throws Exception {
+        assertEquals(List.of(), export(todo()).effects());
+        for (int i = 0; i < 2; i++) {
+            assertContains("will not start", export(todo(RENAMED)).warnings().getFirst());
+        }
+        assertEquals(List.of(), export(todo()).warnings());
+        var preview = export(todo(LARGER_REPLY));
+        assertContains("these replies have changed: Size", preview.warnings().getFirst());
+
+        var codec = folder.resolve("export/src/main/java/todo/TodoCodec.java");
+        Files.writeString(codec, Files.readString(codec) + "// Edited.\n");
+        var edits = KeptEdits.in(folder.resolve("export"), preview.project());
+        assertThrows(GenerationException.class, () -> preview.requireMatchingCodec(edits));
+    }
+
+    @Test
+    void countOfAnotherVersionIsNotExecutedAsClear() throws Exception {
+        var first = code(todo());
+        var second = code(todo(PING));
+        assertTasks(1, first, "Append a");
+        assertEquals("Size[tasks=1]", ask(first, second, "Count"));
+        assertFails("the server has no request Ping", first, second, "Ping");
+        for (var client : List.of(first, released(todo()))) {
+            assertTasks(1, second, "Count");
+            assertEquals("Size[tasks=0]", ask(second, client, "Clear"));
+            assertEquals("Size[tasks=1]", ask(second, client, "Append a"));
+        }
+    }
+
+    @Test
+    void changedRequestOrReplyFailsWithoutEffect() throws Exception {
+        var swapped =
+                code(
+                        todo(
+                                "Append(long id, String text)",
+                                "Append(long id, String name)",
+                                "it.text",
+                                "it.name"));
+        assertFails("the request Append differs", code(todo()), swapped, "Append a");
+        assertEquals("Size[tasks=0]", ask(code(todo()), swapped, "Count"));
+        for (var client : List.of(code(todo()), released(todo()))) {
+            assertFails("the reply Size differs", code(todo(LARGER_REPLY)), client, "Append a");
+        }
+        assertTasks(0, code(todo(LARGER_REPLY)), "Count");
+    }
+
+    @Test
+    void failureAndUnknownReplyReachAClientWithOtherTags() throws Exception {
+        assertTasks(1, code(todo()), "Append a");
+        var server =
+                code(
+                        edited(
+                                todo(PING),
+                                "record Task(",
+                                "sealed interface Reply extends Message {}\n"
+                                        + "record Refused(long id) implements Reply {}\n"
+                                        + "record Task(",
+                                "tasks) implements Message",
+                                "tasks) implements Reply",
+                                "Size.class",
+                                "Reply.class",
+                                "reply(in, it.id, List.of())",
+                                "to(self).send(in.source(), new Refused(it.id))"));
+
+        assertFails("StringIndexOutOfBounds", server, code(todo()), "Append \"\"");
+        var error =
+                assertThrows(IllegalStateException.class, () -> ask(server, code(todo()), "Clear"));
+        assertFalse(error instanceof RequestFailedException, "the request was executed");
+        assertContains("does not know the reply Refused", error.getMessage());
+        assertTasks(1, server, "Count");
+    }
+
+    @Test
+    void changedClientDoesNotConnectToAReleasedServer() throws Exception {
+        try (var cluster = new BankCluster(released(todo()), folder, 1);
+                var client = cluster.connect(code(todo(PING)))) {
+            cluster.ask("Append a");
+            var count = client.ask("Count".getBytes(UTF_8));
+            BankCluster.await(() -> client.problems().toString().contains("upgrade the servers"));
+            assertFalse(count.isDone());
+            assertEquals("Size[tasks=1]", cluster.ask("Count"));
+        }
+    }
+
+    @Test
+    void unacknowledgedReplyAndDeferredRequestOfASessionAreConverted() throws Exception {
+        var node = new HostName("node", 0);
+        var client = new HostName("client", 0);
+        var source =
+                todo(
+                        "case Clear it -> reply(in, it.id, List.of())",
+                        "case Clear it -> skip(\"waits\")");
+        var snapshots = new ArrayList<byte[]>();
+        var setups = new ArrayList<HostSetup>();
+        for (var version :
+                List.of(
+                        source,
+                        edited(edited(edited(source, PING), LARGER_REPLY), "id, 5,", "id, 6,"))) {
+            setups.add(new HostSetup(code(version), node, List.of(node), Map.of()));
+            var host = new DurableHost(setups.getLast());
+            var session = ClientSession.open(code(version), client, List.of(node), Map.of());
+            for (var request : List.of("Count", "Clear")) {
+                var frames = new ArrayDeque<>(session.ask(request.getBytes(UTF_8)));
+                while (!frames.isEmpty()) {
+                    host.receive(client, frames.remove().message());
+                    host.routeOutput();
+                    host.takeReplies()
+                            .forEach(it -> frames.addAll(session.hear(node, it.message()).next()));
+                }
+            }
+            snapshots.add(host.captureSnapshot().get());
+        }
+        var upgraded = new DurableHost(setups.getLast());
+        var replay = upgraded.journalReplayer();
+
+        replay.begin(setups.getFirst().identity(), setups.getLast().identity(), false);
+        replay.snapshot(snapshots.getFirst());
+
+        assertEquals(1, HostSnapshot.parse(snapshots.getFirst(), 1).deferredPackets().size());
+        assertEquals(snapshots.getFirst().length + Integer.BYTES, snapshots.getLast().length);
+        assertArrayEquals(snapshots.getLast(), upgraded.captureSnapshot().get());
+    }
+
+    @Test
+    void backupIsConvertedAndRemembersTheFirstClients() throws Exception {
+        assertTasks(1, code(todo()), "Append a");
+        try (var _ = new BankCluster(code(todo(PING)), folder, 1)) {
+            run(code(todo(PING)), "backup");
+        }
+        Files.move(folder.resolve("data"), folder.resolve("lost-data"));
+        assertRejectedWithoutChanges(
+                "Ping was removed", folder, () -> run(code(todo()), "restore"));
+        var next = code(edited(todo(ARCHIVE), PING));
+
+        run(next, "restore");
+
+        assertTasks(1, next, "Count");
+        assertEquals("Size[tasks=0]", ask(next, released(todo()), "Clear"));
+    }
+
+    private void run(HostCode code, String command) throws Exception {
+        var words =
+                List.of(
+                        command,
+                        "" + folder.resolve("backup"),
+                        "--config",
+                        "" + folder.resolve("cluster.conf"));
+        assertTrue(
+                ClusterCommands.run(code, words, new PrintStream(OutputStream.nullOutputStream())));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.ironwright.protocols.generator;
+
+import dev.ironwright.protocols.generator.parts.SchemaFile;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.runtime.internal.schema.MessageSignatures;
+import dev.ironwright.runtime.internal.schema.SchemaChanges;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Compares a project with the earlier export in its folder, and describes what its servers will
+/// do with that export's data and clients.
+/// For internal use; this class is not public API.
+public final class UpgradePreview {
+
+    private final List<String> effects = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private GeneratedProject project;
+    private boolean changesEncoding;
+
+    public UpgradePreview(Path folder, Loaded model, GeneratedProject project) {
+        this.project = project;
+        var file = EarlierExport.schemaFileOf(project);
+        try {
+            if (file.isPresent()) {
+                new EarlierExport(folder).schemas(model).ifPresent(it -> compare(it, file.get()));
+            }
+        } catch (IOException e) {
+            effects.add(
+                    "its types are unknown, because %s. If the model has changed, first upgrade the servers and their clients with the unchanged model"
+                            .formatted(e.getMessage()));
+        }
+    }
+
+    /// Returns the project, with the earlier schemas that it needs.
+    public GeneratedProject project() {
+        return project;
+    }
+
+    /// Returns what the upgrade does; nothing if there is no earlier export.
+    public List<String> effects() {
+        return List.copyOf(effects);
+    }
+
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    private void compare(EarlierExport.Schemas earlier, GeneratedFile generated) {
+        var file = new SchemaFile(generated.text());
+        var schema = file.current();
+        var changes = new SchemaChanges(earlier.baseline(), schema);
+        changesEncoding = !new SchemaChanges(earlier.current(), schema).isEmpty();
+        boolean isRejected = !changes.rejected().isEmpty();
+        var withHistory =
+                file.withHistory(earlier.first(), isRejected ? earlier.baseline() : schema);
+        project = project.withText(generated.path(), _ -> withHistory.text());
+        if (isRejected) {
+            warnings.add(
+                    "the servers will not start on the data of the earlier export: %s. If you do not need that data, delete %s and export again."
+                            .formatted(String.join("; ", changes.rejected()), generated.path()));
+            return;
+        }
+        effects.addAll(changes.accepted());
+        effects.add(
+                changes.isEmpty()
+                        ? "the stored types are unchanged"
+                        : "after a clean stop, each server converts its data when it starts");
+        compareClients(MessageSignatures.of(earlier.baseline()), MessageSignatures.of(schema));
+    }
+
+    private void compareClients(MessageSignatures client, MessageSignatures server) {
+        var requests = client.missingFrom(server, false);
+        var replies = client.missingFrom(server, true);
+        if (!replies.isEmpty()) {
+            warnings.add(
+                    "all requests of earlier clients will fail, because these replies have changed: %s. Upgrade the clients with the servers."
+                            .formatted(String.join(", ", replies)));
+            return;
+        }
+        if (!requests.isEmpty()) {
+            warnings.add(
+                    "these requests of earlier clients will fail, because they have changed: %s. Upgrade the clients that send them."
+                            .formatted(String.join(", ", requests)));
+        } else if (!client.all().isEmpty()) {
+            effects.add("the requests of earlier clients keep working");
+        }
+        var newReplies = server.missingFrom(client, true);
+        if (!client.all().isEmpty() && !newReplies.isEmpty()) {
+            effects.add(
+                    "earlier clients cannot read these new replies: "
+                            + String.join(", ", newReplies));
+        }
+    }
+
+    /// Rejects edits with which the schema might not describe the codec.
+    ///
+    /// @throws GenerationException if either file is kept although the types have changed
+    public void requireMatchingCodec(KeptEdits edits) {
+        var file = EarlierExport.schemaFileOf(project);
+        if (file.isEmpty()) {
+            return;
+        }
+        var generated = new SchemaFile(file.get().text());
+        var keptSchema = edits.files().changed().get(file.get().path());
+        if (keptSchema != null && !generated.describesSameAs(keptSchema)) {
+            throw new GenerationException(
+                    "cannot keep %s, because it must describe the current model; undo your edit, or delete the file"
+                            .formatted(file.get().path()));
+        }
+        var codec = generated.codecPath();
+        if (changesEncoding
+                && edits.files().changed().containsKey(codec)
+                && !edits.updatedTexts().containsKey(codec)) {
+            throw new GenerationException(
+                    "cannot keep %s, because the types have changed and stored data could be misread; move it away, export again, and repeat your edit"
+                            .formatted(codec));
+        }
+    }
+}
