@@ -48,6 +48,7 @@ public final class HtmlManual {
                     "conform",
                     "running",
                     "embedding",
+                    "changing-a-model",
                     "key-value",
                     "operations",
                     "upgrading",
@@ -66,6 +67,7 @@ public final class HtmlManual {
                     "cluster-configuration",
                     "failures",
                     "recovery",
+                    "schemas",
                     "key-value-reference",
                     "architecture",
                     "contributing");
