@@ -89,7 +89,7 @@ class RandomModelChangesTest {
     @TempDir private Path folder;
 
     static IntStream moreSeeds() {
-        return IntStream.range(2, 42);
+        return Seeds.share(2, 42);
     }
 
     @Tag("integration")
