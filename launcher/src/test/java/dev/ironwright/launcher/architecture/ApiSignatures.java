@@ -7,6 +7,7 @@ import com.google.common.reflect.TypeToken;
 
 import java.io.IOException;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -89,6 +91,7 @@ final class ApiSignatures {
         if (isExtensible(type)) {
             facts.add("extensible");
         }
+        shapeOf(type).ifPresent(facts::add);
         var seen = new HashSet<String>();
         for (var owner : TypeToken.of(type).getTypes().rawTypes()) {
             if (owner != type && owner != Object.class && isAccessible(owner)) {
@@ -113,6 +116,25 @@ final class ApiSignatures {
                 .forEach(it -> facts.add(modifiers(it, 0) + constructor + parameters(it)));
         facts.removeAll(Set.of("equals(Object): boolean", "hashCode(): int", "toString(): String"));
         return facts;
+    }
+
+    /// Returns the components or cases as one fact, because even an addition breaks a record
+    /// pattern or an exhaustive switch.
+    private static Optional<String> shapeOf(Class<?> type) {
+        if (type.isRecord()) {
+            var components =
+                    Stream.of(type.getRecordComponents())
+                            .map(it -> name(it.getGenericType()) + " " + it.getName());
+            return Optional.of("components " + components.toList());
+        }
+        if (type.isEnum()) {
+            var constants =
+                    Stream.of(type.getFields()).filter(Field::isEnumConstant).map(Field::getName);
+            return Optional.of("constants " + constants.toList());
+        }
+        return Optional.ofNullable(type.getPermittedSubclasses())
+                .map(cases ->
+                        "cases " + Stream.of(cases).map(Class::getSimpleName).sorted().toList());
     }
 
     private static void addMethod(Class<?> type, Method method, Set<String> facts) {

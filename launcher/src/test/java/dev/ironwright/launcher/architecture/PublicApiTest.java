@@ -24,7 +24,9 @@ import java.util.zip.GZIPInputStream;
 /// its nested examples count as API.
 public class PublicApiTest {
     private static final Path API_PAGE = Path.of("../docs/api.md");
-    private static final String ADVICE = "Keep released names as deprecated forwarders";
+    private static final String ADVICE =
+            "Keep released names as deprecated forwarders, and add types or methods instead of"
+                    + " components or cases";
 
     @Test
     void manualListsEveryReleasedType() throws IOException {
@@ -117,6 +119,71 @@ public class PublicApiTest {
         assertEquals(
                 List.of("removed: close(): void", "removed: names(): List<String>"),
                 ApiSignatures.breaks(original, Changed.class));
+    }
+
+    public interface Before {
+        record Range(int min, int max) {}
+
+        enum Mode {
+            ON
+        }
+
+        sealed interface Result {}
+
+        record Done() implements Before.Result {}
+    }
+
+    public interface After {
+        record Range(int min, int max, int step) {
+            public Range(int min, int max) {
+                this(min, max, 1);
+            }
+        }
+
+        record Reordered(int max, int min) {}
+
+        enum Mode {
+            ON,
+            OFF
+        }
+
+        sealed interface Result {}
+
+        record Done() implements After.Result {}
+
+        record Failed() implements After.Result {}
+    }
+
+    @Test
+    void changedComponentsAndCasesAreReported() {
+        for (var changed : List.of(After.Range.class, After.Reordered.class)) {
+            assertEquals(
+                    List.of("removed: components [int min, int max]"),
+                    breaksBetween(Before.Range.class, changed));
+        }
+        assertEquals(
+                List.of("removed: constants [ON]"),
+                breaksBetween(Before.Mode.class, After.Mode.class));
+        assertEquals(
+                List.of("removed: cases [Done]"),
+                breaksBetween(Before.Result.class, After.Result.class));
+        assertEquals(List.of(), breaksBetween(Before.Done.class, After.Done.class));
+    }
+
+    private static List<String> breaksBetween(Class<?> before, Class<?> after) {
+        var facts = new TreeSet<String>();
+        ApiSignatures.facts(before).forEach(it -> facts.add(it.replace("$Before", "$After")));
+        return ApiSignatures.breaks(facts, after);
+    }
+
+    @Test
+    void bothBaselinesRecordComponentsAndCases() throws IOException {
+        for (var baseline : List.of("released-api.txt", "released-samples-api.txt.gz")) {
+            var lines = readLines(baseline);
+            for (var prefix : List.of("  components [", "  constants [", "  cases [")) {
+                assertTrue(lines.stream().anyMatch(it -> it.startsWith(prefix)), baseline + prefix);
+            }
+        }
     }
 
     private static Map<String, Set<String>> released() throws IOException {
