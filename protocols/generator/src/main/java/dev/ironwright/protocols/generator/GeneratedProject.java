@@ -77,7 +77,8 @@ public record GeneratedProject(
     }
 
     /// Describes the compiled project for conformance testing.
-    Target conformanceTarget(ClassLoader loader) {
+    /// For internal use; this member is not public API.
+    public Target conformanceTarget(ClassLoader loader) {
         var basePackage = hosts.values().iterator().next();
         basePackage = basePackage.substring(0, basePackage.lastIndexOf('.'));
         var methodNamesByAction = new HashMap<String, String>();

@@ -21,7 +21,6 @@ import dev.ironwright.protocols.generator.UpgradePreview;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.generator.internal.TrialPlan;
-import dev.ironwright.protocols.generator.internal.TrialRequests;
 import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Loaded;
 
@@ -200,8 +199,7 @@ public record CodeGeneration(
             return Optional.empty();
         }
         var instance = report.instance();
-        var requests = TrialRequests.of(instance, report.cells());
-        var trial = ServerTrial.of(project, instance, requests, outputOptions.simulatesServers);
+        var trial = ServerTrial.of(project, instance, report.cells(), outputOptions.simulatesServers);
         return Optional.of(new TrialReport(trial, instance.setup(), isViolated));
     }
 

@@ -8,10 +8,13 @@ import dev.ironwright.protocols.Triggered;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.generator.GenerationException;
+import dev.ironwright.protocols.generator.cells.RequestFilterCheck;
 import dev.ironwright.protocols.internal.bytecode.ClassFiles;
+import dev.ironwright.protocols.model.Cell;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.runtime.ActionTimer;
+import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.simulation.BusyActions;
@@ -20,6 +23,7 @@ import dev.ironwright.runtime.simulation.TrialRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,16 +46,20 @@ public record ServerTrial(
 
     /// Loads and tries the servers of a project, which must have servers and compile.
     ///
-    /// @param requests the texts that a client sends; see [TrialRequests]
+    /// @param cells the steps of a search, which provide the [requests][TrialRequests]
     /// @param simulates whether to run the [TrialRun]
     public static ServerTrial of(
-            GeneratedProject project, Instance instance, List<String> requests, boolean simulates) {
+            GeneratedProject project, Instance instance, Iterable<Cell> cells, boolean simulates) {
         try {
             // The code digest and the extension classes are read as resources.
             var folder = Files.createTempDirectory("ironwright-trial");
             try {
                 var code = GeneratedServers.compile(project, folder).code();
-                return of(code, instance, TrialPlan.of(project, code, requests), simulates);
+                var plan = TrialPlan.of(project, code, TrialRequests.of(instance, cells));
+                var trial = of(code, instance, plan, simulates);
+                return instance.setup().serves()
+                        ? trial.withFilterWarnings(project, code, instance, cells)
+                        : trial;
             } finally {
                 MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
             }
@@ -83,6 +91,25 @@ public record ServerTrial(
                 warnings,
                 new TrialPlan(plan.servers(), plan.parameters(), requests),
                 Optional.of(Result.of(result)));
+    }
+
+    private ServerTrial withFilterWarnings(
+            GeneratedProject project, HostCode code, Instance instance, Iterable<Cell> cells) {
+        var parameters = new HashMap<>(code.parameters());
+        parameters.putAll(plan.parameters());
+        var serversByRole = new HashMap<String, Host>();
+        try {
+            for (var server : plan.servers()) {
+                serversByRole.computeIfAbsent(
+                        server.role(), _ -> code.start(server, plan.servers(), parameters));
+            }
+        } catch (RuntimeException | AssertionError | StackOverflowError _) {
+            return this; // The simulation reports a server that cannot start.
+        }
+        var target = project.conformanceTarget(code.getClass().getClassLoader());
+        var allWarnings = new ArrayList<>(warnings);
+        allWarnings.addAll(RequestFilterCheck.warnings(target, serversByRole, instance, cells));
+        return new ServerTrial(timers, allWarnings, plan, result);
     }
 
     /// Returns false, and adds a warning, if a client session rejects the request.

@@ -13,6 +13,7 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,10 +33,10 @@ final class CreatedTypes {
 
     private record Call(String owner, String name) {}
 
-    /// @param client the class whose instance runs in the client
-    CreatedTypes(Class<?> protocol, Class<?> client) {
+    /// @param clientClasses the classes whose instances run in the client
+    CreatedTypes(Class<?> protocol, List<? extends Class<?>> clientClasses) {
         index = new ModelClassIndex(protocol);
-        add(ClassFiles.internalName(client), CONSTRUCTOR);
+        clientClasses.forEach(type -> add(ClassFiles.internalName(type), CONSTRUCTOR));
         while (!unvisited.isEmpty()) {
             var call = unvisited.remove();
             index.classFile(call.owner).ifPresent(type -> visit(type, call.name));

@@ -2,10 +2,14 @@ package dev.ironwright.protocols.generator.parts;
 
 import dev.ironwright.protocols.Programs;
 import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.generator.source.ForwardedMessages;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Records;
 
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /// Writes the method with which a server recognizes the messages that clients may send.
@@ -29,21 +33,35 @@ record RequestFilterText(ProjectLayout layout, MessageTypes messageTypes, Setup 
                 .formatted(messageTypes.rootInterfaceName(), condition);
     }
 
-    /// A conversation may send the messages that its code creates.
+    /// A conversation may send the messages that its code creates or forwards.
     private String conversationCondition(Programs programs) {
-        var created =
-                new CreatedTypes(layout.modelSource().model().type(), programs.conversation());
+        var protocol = layout.modelSource().model().type();
+        var forwarded = ForwardedMessages.of(layout.modelSource());
+        var created = new CreatedTypes(protocol, List.of(programs.conversation()));
+        var createdInModel =
+                new CreatedTypes(
+                        protocol,
+                        forwarded.clientActions().stream().map(ActionType::record).toList());
+        BiPredicate<RecordComponent, Class<?>> allowsCase =
+                (component, type) ->
+                        created.contains(type)
+                                || forwarded.allowsIn(
+                                        component, type, createdInModel.contains(type));
         var cases = new ArrayList<String>();
         for (var type : messageTypes.concreteTypes()) {
-            if (created.contains(type)) {
-                cases.add(messageCondition(type, "it" + (cases.size() + 1), created));
+            if (created.contains(type) || forwarded.allows(type, createdInModel.contains(type))) {
+                cases.add(messageCondition(type, "it" + (cases.size() + 1), created, allowsCase));
             }
         }
         return cases.isEmpty() ? "false" : String.join(" || ", cases);
     }
 
     /// A message may be an envelope that servers use too, so its sealed components count.
-    private String messageCondition(Class<?> type, String variable, CreatedTypes created) {
+    private String messageCondition(
+            Class<?> type,
+            String variable,
+            CreatedTypes created,
+            BiPredicate<RecordComponent, Class<?>> allowsCase) {
         if (!type.isRecord() || type.getTypeParameters().length > 0) {
             return isInstance("message", type);
         }
@@ -53,9 +71,9 @@ record RequestFilterText(ProjectLayout layout, MessageTypes messageTypes, Setup 
                     component.getType().isInterface() && component.getType().isSealed()
                             ? CodecTypes.concreteSubtypes(component.getType())
                             : List.of();
-            var allowed = all.stream().filter(created::contains).toList();
+            var allowed = all.stream().filter(it -> allowsCase.test(component, it)).toList();
             // A client that creates none of them can only return one that it has received.
-            if (!allowed.isEmpty() && allowed.size() < all.size()) {
+            if (all.stream().anyMatch(created::contains) && allowed.size() < all.size()) {
                 var value = "%s.%s()".formatted(variable, component.getName());
                 conditions.append(
                         allowed.stream()

@@ -85,6 +85,7 @@ public record ModelSource(
                         .flatMap(type -> findDeclaration(type, model.type()).stream())
                         .findFirst()
                         .orElseThrow(() -> missingSourceError(model, files));
+        var setup = model.within(Map.of(), Optional.empty()).setup();
         ResolvedSources.read(
                 model,
                 List.copyOf(units.keySet()),
@@ -94,12 +95,15 @@ public record ModelSource(
                             .forEach((file, tree) ->
                                     resolver.resolve(
                                             tree, Objects.requireNonNull(units.get(file))));
+                    setup.programs()
+                            .map(programs -> ForwardedMessages.find(javac, model, programs))
+                            .ifPresent(it ->
+                                    protocolClass
+                                            .node()
+                                            .setData(ForwardedMessages.OF_PROTOCOL, it));
                     return resolver;
                 });
-        var roles =
-                model.within(Map.of(), Optional.empty()).setup().roles().stream()
-                        .<Class<?>>map(role -> role.state())
-                        .toList();
+        var roles = setup.roles().stream().<Class<?>>map(role -> role.state()).toList();
         var selection = new TypeSelection(protocolClass, topLevelTypes);
         var source =
                 new ModelSource(
