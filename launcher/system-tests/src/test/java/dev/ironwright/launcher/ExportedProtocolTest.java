@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.generator.GenerationException;
 import dev.ironwright.protocols.generator.Generator;
+import dev.ironwright.protocols.generator.internal.ClientReferences;
 import dev.ironwright.protocols.generator.internal.FaultActions;
+import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -28,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /// Servers run only the protocol: not its faults, its search bounds or its list of clients.
@@ -203,13 +206,10 @@ class ExportedProtocolTest {
             textBlock =
                     """
                     start | + at.hosts(User.class).size()      | none   | ''                                   | 11 | role User
-                    start | + count                            | setup  | int count = bounds.users();          | 11 | number of clients
                     start | + ids.size()                       | setup  | var ids = HostId.all(User.class, 2); | 9  | role User
                     serve | + at.host(User.class).index()      | none   | ''                                   | 24 | in.source()
                     serve | + HostId.of(User.class, 0).index() | none   | ''                                   | 24 | role User
                     serve | + at.hosts().size()                | none   | ''                                   | 24 | hosts(Node.class)
-                    serve | + bounds.users                     | none   | ''                                   | 24 | number of clients
-                    serve | + bounds.half()                    | bounds | int half() { return users / 2; }     | 4  | number of clients
                     serve | + count(at)                        | member | static int count(Local at) { return at.hosts(User.class).size(); } | 28 | role User
                     serve | + 0 | member | record Greet(HostId user) implements HostAction<Node> { public Outcome<Node> step(Node self, Local at) { return to(self); } } | 28 | Greet.user ranges
                     """)
@@ -220,6 +220,26 @@ class ExportedProtocolTest {
                 assertThrows(GenerationException.class, () -> Generator.generate(model)).toString();
         assertTrue(message.contains("Tally.java:" + line + ": "), message);
         assertTrue(message.contains(text), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    start | + count                            | setup  | int count = bounds.users();          | 11
+                    serve | + bounds.users                     | none   | ''                                   | 24
+                    serve | + bounds.half()                    | bounds | int half() { return users / 2; }     | 4
+                    """)
+    void serverCodeThatReadsTheNumberOfClientsIsExportedButNotCovered(
+            String place, String code, String otherPlace, String otherCode, int line) {
+        var model = model(place, code, otherPlace, otherCode);
+        var result = Generator.generateWithWarnings(model, ExportNames.DEFAULT);
+        var warnings = result.warnings().toString();
+        assertTrue(warnings.contains("Tally.java:" + line + ": server code reads"), warnings);
+        var instance = model.model().within(Map.of(), Optional.empty());
+        assertTrue(
+                ClientReferences.firstIn(result.project(), instance, Set.of("users")).isPresent());
     }
 
     @Test

@@ -22,12 +22,15 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Parameter;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Rejects server code that lists or counts the clients, which a server does not know in advance.
+/// Rejects server code that lists the clients, which a server does not know in advance.
+/// Their number is only a parameter to a server, so reading it causes a warning.
 ///
 /// It reports definite uses, at their lines in the model. Code that only may depend on the
 /// clients is left to [dev.ironwright.protocols.generator.internal.ClientReferences].
@@ -43,6 +46,7 @@ final class ClientEnumeration {
     private final List<Role> clientRoles;
     private final List<Role> serverRoles;
     private final Set<String> countBounds = new HashSet<>();
+    private final Map<String, String> warnings = new LinkedHashMap<>();
     private final Set<Symbol> visitedSymbols = new HashSet<>();
 
     private ClientEnumeration(ModelSource source, Instance instance, List<Role> roles) {
@@ -56,15 +60,19 @@ final class ClientEnumeration {
         serverRoles.stream().flatMap(this::countBoundsOf).forEach(countBounds::remove);
     }
 
-    /// @throws Ungeneratable at the first such use in an initial state or an action
-    static void reject(ModelSource source, Instance instance, List<Role> roles) {
-        if (instance.setup().serves()) {
-            var enumeration = new ClientEnumeration(source, instance, roles);
-            for (var role : enumeration.serverRoles) {
-                enumeration.hostsArguments(role, 2).forEach(enumeration::check);
-                role.actions().forEach(enumeration::checkAction);
-            }
+    /// Checks the initial states and actions, and returns at most one warning for each line.
+    ///
+    /// @throws Ungeneratable at the first code that lists the clients
+    static List<String> checkServers(ModelSource source, Instance instance, List<Role> roles) {
+        if (!instance.setup().serves()) {
+            return List.of();
         }
+        var enumeration = new ClientEnumeration(source, instance, roles);
+        for (var role : enumeration.serverRoles) {
+            enumeration.hostsArguments(role, 2).forEach(enumeration::check);
+            role.actions().forEach(enumeration::checkAction);
+        }
+        return List.copyOf(enumeration.warnings.values());
     }
 
     private Stream<Expression> hostsArguments(Role role, int index) {
@@ -163,11 +171,12 @@ final class ClientEnumeration {
             }
         }
         if (boundNamedBy(expression).filter(countBounds::contains).isPresent()) {
-            throw rejection(
-                    expression,
-                    "server code reads `%s`, the number of clients".formatted(expression),
-                    "use a separate parameter for a capacity, or count the clients that have sent"
-                            + " a request");
+            warnings.putIfAbsent(
+                    Text.location(expression),
+                    ("%s: server code reads `%s`, the number of clients, but servers accept any"
+                         + " number, so no result covers them. Use a separate parameter for a"
+                         + " capacity.")
+                            .formatted(Text.location(expression), expression));
         }
         if (expression instanceof MethodCallExpr call
                 && Symbols.isApi(call, "Local.hosts")

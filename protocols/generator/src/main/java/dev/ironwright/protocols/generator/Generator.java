@@ -36,8 +36,12 @@ public final class Generator {
 
     private record ModelKey(String modelName, List<SourceFile> sourceFiles, ExportNames names) {}
 
+    /// A project, and the warnings about its model's source code.
+    /// For internal use; this type is not public API.
+    public record Result(GeneratedProject project, List<String> warnings) {}
+
     /// Recent results. Several workbench views request the same project.
-    private static final Cache<ModelKey, GeneratedProject> PROJECT_CACHE =
+    private static final Cache<ModelKey, Result> PROJECT_CACHE =
             CacheBuilder.newBuilder().maximumSize(8).softValues().build();
 
     private Generator() {}
@@ -55,6 +59,12 @@ public final class Generator {
     /// Generates a project with the given package and Maven coordinates.
     /// For internal use; this member is not public API.
     public static GeneratedProject generate(Loaded compiledModel, ExportNames names) {
+        return generateWithWarnings(compiledModel, names).project();
+    }
+
+    /// Like [#generate(Loaded, ExportNames)], with the warnings.
+    /// For internal use; this member is not public API.
+    public static Result generateWithWarnings(Loaded compiledModel, ExportNames names) {
         var cacheKey =
                 new ModelKey(
                         compiledModel.name(), List.copyOf(compiledModel.sources().files()), names);
@@ -71,7 +81,7 @@ public final class Generator {
         return generatedProject;
     }
 
-    private static GeneratedProject generate(ModelKey key, Model model) {
+    private static Result generate(ModelKey key, Model model) {
         var modelName = key.modelName;
         try {
             var instance = model.within(Map.of(), Optional.empty());
@@ -81,8 +91,9 @@ public final class Generator {
                     ModelSource.read(
                             model, key.sourceFiles.stream().map(Generator::withoutFolder).toList());
             var roles = RoleCollector.collectRoles(modelSource, instance);
-            return ProjectConverter.toGeneratedProject(
-                    modelName, generateCompilableProject(key, modelSource, roles, instance));
+            var warnings = ClientEnumeration.checkServers(modelSource, instance, roles);
+            var project = generateCompilableProject(key, modelSource, roles, instance);
+            return new Result(ProjectConverter.toGeneratedProject(modelName, project), warnings);
         } catch (Ungeneratable e) {
             throw new GenerationException(e.getMessage() + " (model " + modelName + ")", e);
         }

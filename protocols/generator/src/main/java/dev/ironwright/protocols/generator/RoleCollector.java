@@ -35,12 +35,9 @@ final class RoleCollector {
     }
 
     static List<Role> collectRoles(ModelSource modelSource, Instance instance) {
-        var roles =
-                instance.setup().roles().stream()
-                        .map(role -> roleFor(modelSource, role.state()))
-                        .toList();
-        ClientEnumeration.reject(modelSource, instance, roles);
-        return roles;
+        return instance.setup().roles().stream()
+                .map(role -> roleFor(modelSource, role.state()))
+                .toList();
     }
 
     private static Role roleFor(ModelSource modelSource, Class<?> stateType) {

@@ -96,11 +96,8 @@ public record CodeGeneration(
     /// @param control cancels the workflow before anything is written
     public GenerationResult run(Control control, Progress.Listener listener) {
         var instance = modelCheck.instance();
-        var upgrade =
-                new UpgradePreview(
-                        outputOptions.folder,
-                        loadedModel,
-                        Generator.generate(loadedModel, outputOptions.effectiveNames()));
+        var generated = Generator.generateWithWarnings(loadedModel, outputOptions.effectiveNames());
+        var upgrade = new UpgradePreview(outputOptions.folder, loadedModel, generated.project());
         var project =
                 ServerParameters.withDefaults(
                         upgrade.project(),
@@ -116,6 +113,7 @@ public record CodeGeneration(
                         .run(control, listener);
         var report = search.report();
         var document = new GenerationDocument(report, edits);
+ generated.warnings().forEach(it -> document.addNote(Sentence.caution("Warning: ", it)));
         if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
             return document.modelErrorResult(error, loadedModel.sources());
         }
