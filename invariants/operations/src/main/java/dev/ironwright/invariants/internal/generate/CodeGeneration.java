@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.internal.generate;
 
+import dev.ironwright.protocols.generator.TakenClassNames;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
@@ -97,7 +98,10 @@ public record CodeGeneration(
     public GenerationResult run(Control control, Progress.Listener listener) {
         var instance = modelCheck.instance();
         var generated = Generator.generateWithWarnings(loadedModel, outputOptions.effectiveNames());
-        var upgrade = new UpgradePreview(outputOptions.folder, loadedModel, generated.project());
+        var takenNames = takenNames();
+        var upgrade =
+                new UpgradePreview(
+                        outputOptions.folder, loadedModel, takenNames.avoidIn(generated.project()));
         var project =
                 ServerParameters.withDefaults(
                         upgrade.project(),
@@ -113,6 +117,7 @@ public record CodeGeneration(
                         .run(control, listener);
         var report = search.report();
         var document = new GenerationDocument(report, edits);
+ takenNames.replacements().forEach(document::addRenamedClass);
  generated.warnings().forEach(it -> document.addNote(Sentence.caution("Warning: ", it)));
         if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
             return document.modelErrorResult(error, loadedModel.sources());
@@ -215,7 +220,11 @@ public record CodeGeneration(
         } else if (project.server().isPresent() && outputOptions.simulatesServers) {
             result = result.withFile(TrialPlan.EMPTY.testFile(project.server().get(), false));
         }
-        return result.withoutOwnGitignoreOf(outputOptions.folder);
+        return takenNames().avoidIn(result).withoutOwnGitignoreOf(outputOptions.folder);
+    }
+
+    private TakenClassNames takenNames() {
+        return new TakenClassNames(outputOptions.folder, loadedModel.model().type());
     }
 
     private GenerationResult compareAndWrite(

@@ -88,6 +88,10 @@ final class GenerationDocument {
         upgrade.warnings().forEach(text -> warnings.add(Sentence.caution("Warning: ", text)));
     }
 
+    void addRenamedClass(String usualName, String name) {
+        out.addText("renamed: the generated %s is %s in this project".formatted(usualName, name));
+    }
+
     void addProof(ProofDocument attempt) {
         if (!attempt.proofReport().isProved()) {
             warnings.add(

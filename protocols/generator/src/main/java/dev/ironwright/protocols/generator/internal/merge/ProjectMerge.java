@@ -64,6 +64,16 @@ public record ProjectMerge(Map<String, String> files) {
         return names;
     }
 
+    /// Returns the qualified names of a file's top-level classes, unless it has a syntax error.
+    public static List<String> classesDeclaredIn(String text) {
+        return Declaration.parse(text).stream()
+                .flatMap(file ->
+                        file.children().stream()
+                                .filter(it -> !it.isImport())
+                                .map(type -> file.name() + "." + type.name()))
+                .toList();
+    }
+
     private record Versions(
             String path, Declaration original, Declaration edited, Declaration current) {}
 
