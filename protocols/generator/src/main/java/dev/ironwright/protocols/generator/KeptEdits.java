@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator;
 
+import dev.ironwright.protocols.generator.internal.merge.MissingMethod;
 import dev.ironwright.protocols.generator.internal.merge.ProjectMerge;
 import dev.ironwright.protocols.generator.parts.ServerDefaultsText;
 import dev.ironwright.protocols.loader.TextFile;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,10 +23,15 @@ import java.util.stream.Collectors;
 /// @param files the edited and added files, with their updated texts
 /// @param updatedTexts the texts that differ from those in the folder, by path
 /// @param conflicts the declarations that keep the user's version and lack a later change
+/// @param missingMethods the generated methods that the edited classes lack
 public record KeptEdits(
-        HandWritten files, Map<String, String> updatedTexts, Set<String> conflicts) {
+        HandWritten files,
+        Map<String, String> updatedTexts,
+        Set<String> conflicts,
+        List<MissingMethod> missingMethods) {
 
-    public static final KeptEdits NONE = new KeptEdits(HandWritten.NONE, Map.of(), Set.of());
+    public static final KeptEdits NONE =
+            new KeptEdits(HandWritten.NONE, Map.of(), Set.of(), List.of());
 
     /// Reads the user's files, and merges them with the project in memory.
     ///
@@ -41,7 +48,7 @@ public record KeptEdits(
                                             || !digests.containsKey(path))
                             .collect(Collectors.toSet());
             if (userPaths.isEmpty()) {
-                return new KeptEdits(handWritten, Map.of(), Set.of());
+                return new KeptEdits(handWritten, Map.of(), Set.of(), List.of());
             }
             var current = new HashMap<String, String>();
             project.files().forEach(file -> current.put(file.path(), file.text()));
@@ -75,11 +82,26 @@ public record KeptEdits(
                             }
                         }
                     });
-            return new KeptEdits(new HandWritten(changed, added), updatedTexts, merge.conflicts());
+            return new KeptEdits(
+                    new HandWritten(changed, added),
+                    updatedTexts,
+                    merge.conflicts(),
+                    findMissingMethods(changed, current));
         } catch (IOException e) {
             throw new GenerationException(
                     "cannot read the edited files in %s: %s".formatted(folder, e.getMessage()), e);
         }
+    }
+
+    private static List<MissingMethod> findMissingMethods(
+            Map<String, String> changed, Map<String, String> current) {
+        var methods = new ArrayList<MissingMethod>();
+        changed.forEach((path, text) -> {
+            if (path.startsWith("src/main/") && path.endsWith(".java")) {
+                methods.addAll(MissingMethod.in(text, current.getOrDefault(path, "")));
+            }
+        });
+        return methods;
     }
 
     /// Reads the Java files, except for the unedited ones of the server runtime.

@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.internal.generate;
 
-import dev.ironwright.protocols.generator.TakenClassNames;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
@@ -18,6 +17,7 @@ import dev.ironwright.protocols.generator.Evidence;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.KeptEdits;
+import dev.ironwright.protocols.generator.TakenClassNames;
 import dev.ironwright.protocols.generator.UpgradePreview;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
@@ -26,6 +26,7 @@ import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Loaded;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 
@@ -117,8 +118,8 @@ public record CodeGeneration(
                         .run(control, listener);
         var report = search.report();
         var document = new GenerationDocument(report, edits);
- takenNames.replacements().forEach(document::addRenamedClass);
- generated.warnings().forEach(it -> document.addNote(Sentence.caution("Warning: ", it)));
+        takenNames.replacements().forEach(document::addRenamedClass);
+        generated.warnings().forEach(it -> document.addNote(Sentence.caution("Warning: ", it)));
         if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
             return document.modelErrorResult(error, loadedModel.sources());
         }
@@ -134,14 +135,9 @@ public record CodeGeneration(
                         evidence,
                         new ServerCoverage(loadedModel, instance, project, editedFiles));
         document.addVerification(verification, evidence);
-        var shortfalls = verification.shortfalls(claimOptions.requirement);
-        if (claimOptions.requirement != Verification.Requirement.NONE
-                && !edits.conflicts().isEmpty()) {
-            shortfalls =
-                    Values.append(
-                            shortfalls,
-                            "An upgrade conflict is unresolved. Run once without --require, merge"
-                                + " the new version, and delete the \"Upgrade conflict\" comment.");
+        var shortfalls = new ArrayList<>(verification.shortfalls(claimOptions.requirement));
+        if (claimOptions.requirement != Verification.Requirement.NONE) {
+            shortfalls.addAll(new OutdatedEdits(edits).shortfalls());
         }
         if (!shortfalls.isEmpty()) {
             return document.unverifiedResult(shortfalls);
@@ -202,7 +198,8 @@ public record CodeGeneration(
             return Optional.empty();
         }
         var instance = report.instance();
-        var trial = ServerTrial.of(project, instance, report.cells(), outputOptions.simulatesServers);
+        var trial =
+                ServerTrial.of(project, instance, report.cells(), outputOptions.simulatesServers);
         return Optional.of(new TrialReport(trial, instance.setup(), isViolated));
     }
 
@@ -262,7 +259,8 @@ public record CodeGeneration(
                 }
                 var evidence =
                         evidenceFrom(report, document.verdictLabel(), comparisonCounts.cells());
-                var fullProject = complete(project.checked(evidence), trial);
+                var fullProject =
+                        new OutdatedEdits(edits).addTo(complete(project.checked(evidence), trial));
                 writeProject(fullProject, edits, document);
                 boolean hasClients = report.instance().setup().serves();
                 project.missingServerNotice()

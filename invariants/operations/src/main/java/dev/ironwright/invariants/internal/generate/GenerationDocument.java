@@ -61,18 +61,11 @@ final class GenerationDocument {
         this.report = report;
         editedFiles = edits.files();
         this.edits = edits;
-        edits.conflicts().forEach(name -> warnings.add(conflictWarning(name)));
+        new OutdatedEdits(edits)
+                .warnings()
+                .forEach(it -> warnings.add(Sentence.caution("Warning: ", it)));
         counterexample = TitledTrace.of(report.instance(), report.verdict());
         SearchStatistics.addStatistics(report, out);
-    }
-
-    private static Sentence conflictWarning(String declarationName) {
-        return Sentence.caution(
-                "Warning: ",
-                "your version of "
-                        + declarationName
-                        + " conflicts with an upgrade, so it may lack a correction. Export to"
-                        + " another folder, and merge the new version into yours.");
     }
 
     void addNote(Sentence note) {
@@ -268,18 +261,14 @@ final class GenerationDocument {
                                 formatCount(comparisonCounts.messages(), "message"));
         var remedy =
                 isViolated ? " The model fails its check: fix it before you deploy this code." : "";
-        int conflictCount = edits.conflicts().size();
-        boolean hasConflicts = conflictCount > 0;
-        if (hasConflicts) {
-            text +=
-                    " Other steps may differ, because of %s. After merging, delete each \"Upgrade conflict\" comment."
-                            .formatted(formatCount(conflictCount, "upgrade conflict"));
-        }
+        var caveat = new OutdatedEdits(edits).caveat();
         var match =
                 new Sentence(
-                        isViolated || hasConflicts ? Severity.CAUTION : verdictSentence.severity(),
+                        isViolated || !caveat.isEmpty()
+                                ? Severity.CAUTION
+                                : verdictSentence.severity(),
                         "Code matches: ",
-                        text + remedy);
+                        text + caveat + remedy);
         var conclusion = new ArrayList<>(List.of(match, verdictSentence));
         // A failure or doubt stays last, where both front ends show the verdict.
         boolean isInDoubt = !verification.orElseThrow().doubts().isEmpty();

@@ -190,7 +190,7 @@ record Declaration(
                 && tokensBeforeName().equals(other.tokensBeforeName());
     }
 
-    private List<String> tokensBeforeName() {
+    List<String> tokensBeforeName() {
         return Code.of(head).tokens().stream().takeWhile(token -> !token.equals(name)).toList();
     }
 

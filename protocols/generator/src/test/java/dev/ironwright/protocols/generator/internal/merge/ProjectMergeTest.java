@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -61,6 +62,29 @@ class ProjectMergeTest {
         var merge = ProjectMerge.of(project(original), project(edited), project(current));
         assertEquals(Set.of("p.A.f"), merge.conflicts(), title);
         assertEquals(Map.of(PATH, CONFLICT_COMMENT + project(edited).get(PATH)), merge.files());
+    }
+
+    @Test
+    void publicAndOverridingMethodsMayBeMissing() {
+        var generated =
+                """
+                package p;
+                class A extends B {
+                    public void ask(int number) {}
+                    public void ask(java.util.List<String> texts) {}
+                    private void help() {}
+                    @Override public String toString() { return ""; }
+                    class Inner extends B { @Override void undo() {} }
+                }
+                """;
+        var kept = "package p; class A { public void ask(List<String> all) {} class Inner {} }";
+        assertEquals(
+                List.of(
+                        new MissingMethod("p.A", "ask(int)", false),
+                        new MissingMethod("p.A", "toString()", false),
+                        new MissingMethod("p.A.Inner", "undo()", true)),
+                MissingMethod.in(kept, generated));
+        assertEquals(List.of(), MissingMethod.in(generated, generated));
     }
 
     @Test
