@@ -37,8 +37,7 @@ class ReleasedCheckpointsTest {
     private static final SortedSet<String> CHECKPOINT_NAMES = new TreeSet<>();
 
     /// The samples that were added after the latest release.
-    private static final List<String> UNRELEASED =
-            List.of("raft-membership", "vr-state-transfer", "zyzzyva");
+    private static final List<String> UNRELEASED = List.of();
 
     @TempDir static Path folder;
 

@@ -117,6 +117,49 @@ class ReleasedCodeDigestTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "abd-register, 35ddacc7c1c4514b",
+        "alternating-bit, d798b3d5c653fbde",
+        "iron-kv, 16c5d8861f0ff6a9",
+        "iron-rsl, 6eb8dc33861f1d56",
+        "kv-core, af505bbc66003edd",
+        "lamport-mutex, 0f746169282a0e13",
+        "leader-lease, 1215685ddfa75983",
+        "leader-vote, beca2d2ef72847af",
+        "lock, bf182abb85696a21",
+        "lock-ring, 5ed1fddb68641549",
+        "lock-server, 06f831c62ee29e43",
+        "log-shipping, eefa459e5ec99e7d",
+        "multi-paxos, b6d8bd7ec47ea745",
+        "paxos, 7155540facd0d1fa",
+        "paxos-proof, aaeca29b022d1564",
+        "paxos-votes, 1aee660641f82b65",
+        "pbft, 5c95baf09df9f566",
+        "raft, af5028988b2e82ce",
+        "raft-election, aee622e080f73f6b",
+        "raft-membership, c3feaa5ec5c4d463",
+        "raft-service, 00fb4ab3ef439a6b",
+        "register-paxos, 6456e6629010921e",
+        "ring-election, dcd276b3c953df79",
+        "single-copy-register, 411e4e1e993e8d48",
+        "two-phase-commit, baf55762326d6bf4",
+        "viewstamped-replication, 123223828384333f",
+        "vr-state-transfer, 2cc0e34ca1ba9539",
+        "zyzzyva, 648877a37fe402ca"
+    })
+    void sampleKeepsOrNamesTheDigestOfTheLatestRelease(String sample, String releasedDigest)
+            throws IOException {
+        var code =
+                SERVICES.contains(sample)
+                        ? codeOf(sample)
+                        : GeneratedServers.compile(GeneratedSamples.of(sample), folder).code();
+        assertEquals(
+                code.codeDigest(),
+                code.compatibleCodeDigests().getOrDefault(releasedDigest, releasedDigest),
+                "If " + sample + " behaves as before, update compatible-code.properties.");
+    }
+
+    @ParameterizedTest
     @FieldSource("SERVICES")
     void releasedJournalsAreReplayed(String service) throws Exception {
         ServerRecoveryTest.extractArchive(ARCHIVE, folder);
