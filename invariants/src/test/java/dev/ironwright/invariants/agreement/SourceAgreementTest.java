@@ -49,7 +49,7 @@ class SourceAgreementTest {
 
     @Tag("integration")
     @Test
-    void checkerMatchesReferenceExplorerOnModelsCompiledFromSource() {
+    void checkerMatchesReferenceExplorerOnModelsCompiledFromSource() throws IOException {
         assertAgreement(Sweeps.anchoredRange(0, 30));
     }
 
@@ -57,6 +57,7 @@ class SourceAgreementTest {
     @CsvSource({"15, holds", "3, violated"})
     void loadedModelMatchesReferenceExplorerOnSelectedSeeds(long seed, String verdict)
             throws IOException, ClassNotFoundException {
+        compileReferences(seed);
         assertEquals(verdict, compare(seed).verdict());
     }
 
@@ -68,15 +69,21 @@ class SourceAgreementTest {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("batchStarts")
-    void loadedModelsMatchReferenceExplorerOnManySeeds(int first) {
+    void loadedModelsMatchReferenceExplorerOnManySeeds(int first) throws IOException {
         assertAgreement(Sweeps.range(first, first + 200));
     }
 
-    private void assertAgreement(LongStream seeds) {
+    private void assertAgreement(LongStream selection) throws IOException {
+        var seeds = selection.toArray();
+        compileReferences(seeds);
         var all = new ArrayList<Findings>();
         assertAll(
-                seeds.mapToObj(seed ->
-                        () -> all.add(assertDoesNotThrow(() -> compare(seed), "seed=" + seed))));
+                LongStream.of(seeds)
+                        .mapToObj(seed ->
+                                () ->
+                                        all.add(
+                                                assertDoesNotThrow(
+                                                        () -> compare(seed), "seed=" + seed))));
         var verdicts = all.stream().map(Findings::verdict).toList();
         var counts = all.stream().map(Findings::distinct).toList();
         assertTrue(
@@ -87,7 +94,7 @@ class SourceAgreementTest {
     private Findings compare(long seed) throws IOException, ClassNotFoundException {
         var project = Files.createDirectory(folder.resolve("model-" + seed));
         var file = Files.writeString(project.resolve("Generated.java"), RandomSource.of(seed));
-        var expected = reference(file, folder.resolve("classes-" + seed));
+        var expected = reference(seed);
         var instance = Loader.load(file.toString()).model().within(Map.of(), Optional.empty());
         for (var mode : Optimizations.values()) {
             var report =
@@ -106,24 +113,33 @@ class SourceAgreementTest {
         return expected;
     }
 
-    private Findings reference(Path source, Path classes)
-            throws IOException, ClassNotFoundException {
+    /// Compiles each model into a package of its own, because one run of `javac` is much faster
+    /// than one for each model.
+    private void compileReferences(long... seeds) throws IOException {
+        var arguments = new ArrayList<>(List.of("-proc:none"));
+        for (long seed : seeds) {
+            var file =
+                    Files.createDirectory(folder.resolve(packageOf(seed)))
+                            .resolve("Generated.java");
+            Files.writeString(file, "package " + packageOf(seed) + "; " + RandomSource.of(seed));
+            arguments.add(file.toString());
+        }
         var errors = new ByteArrayOutputStream();
         int status =
                 ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                errors,
-                                errors,
-                                "-proc:none",
-                                "-d",
-                                classes.toString(),
-                                source.toString());
+                        .run(null, errors, errors, arguments.toArray(String[]::new));
         assertEquals(0, status, () -> errors.toString(UTF_8));
+    }
+
+    private static String packageOf(long seed) {
+        return "reference" + Long.toUnsignedString(seed);
+    }
+
+    private Findings reference(long seed) throws IOException, ClassNotFoundException {
         try (var loader =
                 new URLClassLoader(
-                        new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
-            var model = Model.of(loader.loadClass("Generated"));
+                        new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+            var model = Model.of(loader.loadClass(packageOf(seed) + ".Generated"));
             return ReferenceExplorer.explore(
                     model.within(Map.of(), Optional.empty()), Plan.DEFAULT);
         }
