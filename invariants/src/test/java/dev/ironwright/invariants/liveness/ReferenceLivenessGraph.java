@@ -10,8 +10,10 @@ import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -26,6 +28,7 @@ final class ReferenceLivenessGraph {
     private final Predicate<Step> isExempt;
     private final int initialStateCount;
     private final List<GlobalState> states = new ArrayList<>();
+    private final Map<GlobalState, Integer> indexes = new HashMap<>();
     private final List<List<NumberedStep>> edges = new ArrayList<>();
 
     /// A non-stuttering step. Its target is -1 if the constraint prunes the next state.
@@ -45,7 +48,7 @@ final class ReferenceLivenessGraph {
         this.isExempt = isExempt;
         fairness = instance.setup().fairness();
         var stepper = new SuccessorGenerator(instance);
-        stepper.initialStates().stream().filter(admitted).forEach(states::add);
+        stepper.initialStates().forEach(state -> indexOrAdd(state, admitted));
         initialStateCount = states.size();
         for (int at = 0; at < states.size(); at++) {
             var state = states.get(at);
@@ -65,10 +68,10 @@ final class ReferenceLivenessGraph {
         if (!admitted.test(state)) {
             return -1;
         }
-        if (!states.contains(state)) {
+        if (indexes.putIfAbsent(state, states.size()) == null) {
             states.add(state);
         }
-        return states.indexOf(state);
+        return indexes.get(state);
     }
 
     boolean isInitial(int state) {
@@ -97,11 +100,13 @@ final class ReferenceLivenessGraph {
             IntPredicate recurring,
             IntPredicate assumed) {
         var from = new BitSet();
+        var allowed = new BitSet();
         for (int state = 0; state < states.size(); state++) {
             from.set(state, startCondition.test(state));
+            allowed.set(state, within.test(state));
         }
         var reached = new BitSet();
-        from.stream().forEach(state -> reached.or(reachableFrom(state, within)));
+        from.stream().forEach(state -> reached.or(reachableFrom(state, allowed::get)));
         IntStream.range(0, states.size()).filter(assumed.negate()).forEach(reached::clear);
         return hasFairCycleWithin(reached, recurring);
     }
