@@ -13,8 +13,10 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Instance.BoundAction;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,11 +26,16 @@ final class ReachableCells {
 
     private record HostState(int host, Object state) {}
 
+    private record Input(BoundAction action, HostState state) {}
+
     private final Instance instance;
     private final int limit;
     private final Set<HostState> states = new LinkedHashSet<>();
     private final Set<Packet<?>> packets = new LinkedHashSet<>();
     private final Set<Cell> cells = new LinkedHashSet<>();
+
+    /// The number of packets that each action has already received in each state.
+    private final Map<Input, Integer> receivedCounts = new HashMap<>();
 
     private ReachableCells(Instance instance, int limit) {
         this.instance = instance;
@@ -84,7 +91,11 @@ final class ReachableCells {
                             Optional.empty(),
                             action.step(hostState.state(), local));
             case Receive action -> {
-                for (var packet : packetsFor(hostState, bound)) {
+                var input = new Input(bound, hostState);
+                var receivable = packetsFor(hostState, bound);
+                int receivedCount = receivedCounts.getOrDefault(input, 0);
+                receivedCounts.put(input, receivable.size());
+                for (var packet : receivable.subList(receivedCount, receivable.size())) {
                     addCell(
                             bound,
                             hostState,
