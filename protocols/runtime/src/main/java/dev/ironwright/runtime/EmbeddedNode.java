@@ -1,6 +1,7 @@
 package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.internal.host.Latest;
+import dev.ironwright.runtime.internal.host.ShutdownHook;
 import dev.ironwright.runtime.internal.host.Snapshots;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,7 +28,7 @@ import java.util.function.ToLongFunction;
 
 /// A server inside an application, which observes its durable state and triggers its actions. A
 /// generated node class gives this the model's types. It is thread-safe, and runs none of the
-/// application's code on the host's thread.
+/// application's code on the host's thread. It is closed when the JVM shuts down.
 ///
 /// @param <S> the record of the host's state
 public final class EmbeddedNode<S extends Record> implements AutoCloseable {
@@ -40,6 +42,9 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     private final Latest<Optional<Copy>> states = new Latest<>(Optional.empty());
     private final Latest<Leadership> leaderships = new Latest<>(new Leadership(false, 0));
     private final Set<Call> unfinished = ConcurrentHashMap.newKeySet();
+    private final AtomicLong callCount = new AtomicLong();
+    private final AtExit atExit = new AtExit();
+    private volatile @Nullable Thread hostThread;
     private volatile boolean isStopped;
     private boolean isClosed;
 
@@ -86,6 +91,28 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         }
     }
 
+    /// The shutdown hook's view of this node.
+    private final class AtExit implements ShutdownHook.Node {
+        @Override
+        public long useCount() {
+            return callCount.get() + server.clientPacketCount();
+        }
+
+        @Override
+        public @Nullable Thread hostThread() {
+            return hostThread;
+        }
+
+        @Override
+        public void close() {
+            try {
+                EmbeddedNode.this.close();
+            } catch (IOException e) {
+                log.error("the final snapshot failed: " + e.getMessage());
+            }
+        }
+    }
+
     private EmbeddedNode(
             View<S> view, ClusterConfiguration configuration, HostName self, Consumer<String> lines)
             throws IOException {
@@ -114,6 +141,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
                                 new BadConfigurationException(
                                         "unknown host %s; use one of %s".formatted(host, names)));
         var node = new EmbeddedNode<>(view, configuration, self, log);
+        ShutdownHook.add(node.atExit);
         try {
             node.attach().join();
         } catch (CompletionException e) {
@@ -128,6 +156,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         var started = newCall(new byte[0]);
         var _ = server.failure().thenAccept(this::onFailure);
         server.execute((loop, health) -> {
+            hostThread = Thread.currentThread();
             capture(loop);
             loop.whenDurable(() -> started.finish(Optional.empty()));
             loop.attach(isPaused -> onTurn(loop, health, isPaused));
@@ -185,6 +214,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
 
     private Call newCall(byte[] action) {
         var call = new Call(action);
+        callCount.incrementAndGet();
         unfinished.add(call);
         return call;
     }
@@ -281,13 +311,29 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         unfinished.forEach(call -> call.fail(new IllegalStateException(self + " has stopped")));
     }
 
+    /// Leaves it to the application to close this node when the JVM shuts down. Otherwise a
+    /// shutdown hook closes it after a second without requests or calls, or after five seconds.
+    public void keepOpenAtExit() {
+        ShutdownHook.remove(atExit);
+    }
+
     /// Stops the node and writes a snapshot. It does not wait for listeners.
     @Override
     public synchronized void close() throws IOException {
         if (!isClosed) {
             isClosed = true;
             stop();
-            server.close();
+            // A hook may have interrupted this thread, which would abort the snapshot's I/O.
+            boolean wasInterrupted = Thread.interrupted();
+            try {
+                server.close();
+            } finally {
+                // Until now, the hook must keep the JVM alive.
+                ShutdownHook.remove(atExit);
+                if (wasInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
         }
     }
 }

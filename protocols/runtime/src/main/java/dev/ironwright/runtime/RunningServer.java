@@ -38,6 +38,7 @@ public final class RunningServer implements AutoCloseable {
 
     private final TcpTransport transport;
     private final HostLoop hostLoop;
+    private final Counters counters;
     private final ServerStatus status;
     private final Optional<StepLog> stepLog;
     private final Optional<StatusPage> statusPage;
@@ -51,6 +52,7 @@ public final class RunningServer implements AutoCloseable {
             HostLoop hostLoop)
             throws IOException {
         transport = resources.transport;
+        counters = resources.counters;
         this.hostLoop = hostLoop;
         hostLoop.startTimers(configuration.timers());
         status =
@@ -220,6 +222,11 @@ public final class RunningServer implements AutoCloseable {
     /// Returns a future that completes with the cause if the server stops on a fatal error.
     public CompletableFuture<Throwable> failure() {
         return fatalErrorFuture;
+    }
+
+    /// Returns the number of packets from clients so far. Any thread may call it.
+    long clientPacketCount() {
+        return counters.get(Counters.Count.CLIENT_PACKETS);
     }
 
     /// Runs a task on the host's thread, and then a turn of the host.

@@ -31,6 +31,7 @@ record NodeFile(HostAdapterFile adapter) {
                     "onLeadership",
                     "call",
                     "failure",
+                    "keepOpenAtExit",
                     "close");
 
     private static final String CLASS_TEMPLATE =
@@ -73,6 +74,12 @@ record NodeFile(HostAdapterFile adapter) {
                 /// Returns a future that completes with the cause if the node stops on a fatal error.
                 public @CompletableFuture@<@Throwable@> failure() {
                     return node.failure();
+                }
+
+                /// Leaves it to your own shutdown hook to close the node. Otherwise the JVM's shutdown
+                /// closes it after a second without requests or calls, or after five seconds.
+                public void keepOpenAtExit() {
+                    node.keepOpenAtExit();
                 }
 
                 /// Stops the node and writes a snapshot.
