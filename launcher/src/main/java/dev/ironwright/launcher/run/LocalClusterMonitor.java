@@ -36,12 +36,16 @@ public final class LocalClusterMonitor {
     private static final String REQUEST_COMMAND_PREFIX = "ask ";
     private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /// Ends each warning about a faulty state machine in a server's log.
+    private static final String MACHINE_ADVICE = "\"Correcting a state machine\" in the manual.";
+
     private final ServerProcesses servers;
     private final StatusDisplay screen;
     private final Set<HostName> killedServers = new HashSet<>();
     private final BlockingQueue<String> pendingCommands = new LinkedBlockingQueue<>();
     private Optional<LoadGenerator> loadGenerator = Optional.empty();
     private long longestTimerSeconds;
+    private boolean hasWarnedOfMachine;
     private volatile boolean hasInputEnded;
 
     public LocalClusterMonitor(ServerProcesses servers, Console console) {
@@ -118,6 +122,7 @@ public final class LocalClusterMonitor {
             if (!executeCommandsUntil(startNanos + TimeUnit.SECONDS.toNanos(elapsedSeconds))) {
                 return;
             }
+            warnOfFaultyMachine();
             var statesByServer = new LinkedHashMap<HostName, String>();
             servers.configuration()
                     .servers()
@@ -150,6 +155,22 @@ public final class LocalClusterMonitor {
             }
             if (maxTime.isPresent() && System.nanoTime() - startNanos >= maxTime.get().toNanos()) {
                 return;
+            }
+        }
+    }
+
+    /// Repeats the first such warning of any server, because their logs are not shown.
+    private void warnOfFaultyMachine() {
+        for (var server : servers.configuration().servers()) {
+            try {
+                for (var line : servers.lastLines(server, Integer.MAX_VALUE)) {
+                    if (!hasWarnedOfMachine && line.endsWith(MACHINE_ADVICE)) {
+                        hasWarnedOfMachine = true;
+                        screen.printPermanentLine(line);
+                    }
+                }
+            } catch (IOException _) {
+                // The log is read again in a second.
             }
         }
     }

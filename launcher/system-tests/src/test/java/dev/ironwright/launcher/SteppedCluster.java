@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 /// Servers with real data directories, driven by one thread and a virtual clock.
 final class SteppedCluster implements AutoCloseable {
 
+    final SlowSnapshots snapshots = new SlowSnapshots();
     private final List<String> reports = new CopyOnWriteArrayList<>();
     private final Map<HostName, HostLoop> loops = new LinkedHashMap<>();
     private final Map<HostName, DiskJournal> journals = new HashMap<>();
@@ -40,6 +41,9 @@ final class SteppedCluster implements AutoCloseable {
     private final List<HostName> servers;
     private final Supplier<ClientSession> session;
     private long now = 1_800_000_000_000L;
+
+    /// The queue limit of the servers that start later.
+    long bytesPerPeer = LoopOptions.defaults(_ -> {}).bytesPerPeer();
 
     SteppedCluster(Path data, HostCode code, int size) {
         this(data, code, size, 7);
@@ -110,14 +114,14 @@ final class SteppedCluster implements AutoCloseable {
                         setup.identity(),
                         new SplittableRandom(),
                         DiskJournal.SNAPSHOT_BYTES,
-                        Runnable::run);
+                        snapshots);
         try {
             loops.put(
                     setup.self(),
                     HostLoop.open(
                             setup,
-                            LoopOptions.defaults(reports::add),
-                            journal,
+                            LoopOptions.defaults(reports::add).withBytesPerPeer(bytesPerPeer),
+                            snapshots.control(journal),
                             new Direct(setup.self()),
                             new Counters()));
             journals.put(setup.self(), journal);
@@ -170,6 +174,11 @@ final class SteppedCluster implements AutoCloseable {
         return loops.values().stream().map(loop -> loop.host().fields().get(name)).toList();
     }
 
+    /// Returns `save()` of a running server's state machine.
+    String savedMachine(int index) {
+        return loops.get(servers.get(index)).host().stateMachine().orElseThrow();
+    }
+
     /// Returns the running servers that consider themselves the leader.
     List<HostName> leaders() {
         return loops.keySet().stream()
@@ -198,6 +207,7 @@ final class SteppedCluster implements AutoCloseable {
 
     /// Ends all servers without a snapshot.
     void kill() throws IOException {
+        snapshots.finish();
         for (var journal : journals.values()) {
             journal.close();
         }

@@ -219,7 +219,7 @@ final class AdminService {
                     "%s is being replaced; its previous data directory is rejected from now on"
                             .formatted(lostServer));
         }
-        var hostState = durableHost.captureSnapshot();
+        var hostState = Snapshots.captureVerified(durableHost);
         var identityProperties = durableHost.setup().identityInCluster(configuration.name());
         if (!durableHost.upgradeBaseline.isEmpty()) {
             identityProperties.put(UpgradeCheck.BASELINE_DIGEST_KEY, durableHost.upgradeBaseline);
@@ -235,11 +235,7 @@ final class AdminService {
                 .start(() -> {
                     try {
                         imageFuture.complete(
-                                new ServerImage(
-                                                incarnation,
-                                                identityProperties,
-                                                Snapshots.encodeAndVerify(
-                                                        hostState, durableHost.setup()))
+                                new ServerImage(incarnation, identityProperties, hostState.encode())
                                         .encode());
                     } catch (IOException | RuntimeException | OutOfMemoryError e) {
                         imageFuture.completeExceptionally(e);

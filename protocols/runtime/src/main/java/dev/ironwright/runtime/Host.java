@@ -37,6 +37,10 @@ public interface Host {
         /// @param action the action's name, or `for` and the type of the message that it received
         /// @param isRequest whether a client or the application learns of the failure
         void actionThrew(String action, Throwable cause, boolean isRequest);
+
+        /// Reports an outgoing message, and the array that [Host#drain] will return for it.
+        /// For internal use; this member is not public API.
+        default void onEncoded(Object message, byte[] bytes) {}
     }
 
     /// Delivers a packet to the host's receive actions. The array must not be modified
@@ -96,6 +100,12 @@ public interface Host {
     /// Returns the saved form of the host's replicated `StateMachine`, if it has one. Servers
     /// must agree on it at the moment when their code is upgraded.
     default Optional<String> stateMachine() {
+        return Optional.empty();
+    }
+
+    /// Returns the state of a generated host, which shares its values with the host.
+    /// For internal use; this member is not public API.
+    default Optional<Record> stateRecord() {
         return Optional.empty();
     }
 

@@ -103,6 +103,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         hostTurn = new HostActionRunner(host, setup.code(), options, counters);
         failures = new ActionFailures(host, counters, options.reports());
         host.host.supervise(failures);
+        host.machines.start(options.reports());
         startTimers(Map.of());
         for (var peer : host.peers()) {
             if (peer != host.selfPeer()) {
@@ -249,6 +250,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
             pendingReplyBytes += reply.message().length;
             retryFilter.onReply(reply.to(), reply.message().length);
         }
+        host.machines.onTurn(replies.size() > replyCountBefore);
         requestBatching.onTurnEnded(
                 didDeliverRequests && host.sentMessageCount > sentCountBefore,
                 replies.size() > replyCountBefore,

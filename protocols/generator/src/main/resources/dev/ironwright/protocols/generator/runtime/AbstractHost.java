@@ -351,6 +351,9 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
             var packet = out.get(i);
             var isSame = i > 0 && out.get(i - 1).message() == packet.message();
             var bytes = isSame ? encoded.get(i - 1).message() : encode(packet.message());
+            if (!isSame && supervisor != null) {
+                supervisor.onEncoded(packet.message(), bytes);
+            }
             encoded.add(new Sent(name(packet.destination()), bytes));
         }
     }
@@ -422,5 +425,10 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
     @Override
     public final Optional<String> stateMachine() {
         return StateMachines.saved(saved());
+    }
+
+    @Override
+    public final Optional<Record> stateRecord() {
+        return Optional.of(saved());
     }
 }

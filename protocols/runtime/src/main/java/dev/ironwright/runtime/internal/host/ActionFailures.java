@@ -16,16 +16,20 @@ public final class ActionFailures implements Host.Supervisor {
 
     /// Supervises a replay. Failed requests are not journaled, and earlier releases accepted any
     /// message from a client, so no packet counts as a request.
-    static final Host.Supervisor DURING_REPLAY =
-            new Host.Supervisor() {
-                @Override
-                public boolean isClient(HostName sender) {
-                    return false;
-                }
+    record DuringReplay(DurableHost host) implements Host.Supervisor {
+        @Override
+        public boolean isClient(HostName sender) {
+            return false;
+        }
 
-                @Override
-                public void actionThrew(String action, Throwable cause, boolean isRequest) {}
-            };
+        @Override
+        public void actionThrew(String action, Throwable cause, boolean isRequest) {}
+
+        @Override
+        public void onEncoded(Object message, byte[] bytes) {
+            host.machines.onEncoded(message, bytes);
+        }
+    }
 
     private static final long LOG_INTERVAL_MILLIS = 60_000;
 
@@ -48,6 +52,11 @@ public final class ActionFailures implements Host.Supervisor {
     @Override
     public boolean isClient(HostName sender) {
         return host.peer(sender) == null;
+    }
+
+    @Override
+    public void onEncoded(Object message, byte[] bytes) {
+        host.machines.onEncoded(message, bytes);
     }
 
     @Override

@@ -46,6 +46,7 @@ public final class DurableHost {
 
     final DeferredPackets deferredPackets = new DeferredPackets();
     public final ReplayDigests digests = new ReplayDigests();
+    public final MachineMonitor machines = new MachineMonitor(this);
     public Host host;
     public long timeMillis;
     public long sentMessageCount;
@@ -277,7 +278,7 @@ public final class DurableHost {
             } else if (peer == null) {
                 clientReplies.add(message);
             } else {
-                peer.outbox.add(message.message());
+                peer.outbox.add(machines.bytesToQueue(message));
                 sentMessageCount++;
             }
         }

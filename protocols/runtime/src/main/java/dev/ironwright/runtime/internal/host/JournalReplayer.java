@@ -54,8 +54,7 @@ final class JournalReplayer implements Journal.Replay {
         if (properties.equals(upgrade.storedProperties()) && !upgrade.isForced()) {
             return Optional.empty();
         }
-        var snapshotBytes =
-                Snapshots.encodeAndVerify(durableHost.captureSnapshot(), durableHost.setup());
+        var snapshotBytes = Snapshots.captureVerified(durableHost).encode();
         durableHost.host =
                 durableHost.setup().restore(ReplayDigests.encodeHostState(durableHost.host));
         return Optional.of(new Journal.Migration(properties, snapshotBytes));
@@ -71,7 +70,7 @@ final class JournalReplayer implements Journal.Replay {
     @Override
     public void changes(ByteBuffer journalRecords) throws IOException {
         upgrade.checkReplayAllowed(reading);
-        durableHost.host.supervise(ActionFailures.DURING_REPLAY);
+        durableHost.host.supervise(new ActionFailures.DuringReplay(durableHost));
         durableHost.lastReplayedChecksum = JournalBuffer.checksum(journalRecords);
         runWithStoredHashOrder(() -> replayRecords(new ByteReader(journalRecords)));
     }
@@ -184,9 +183,14 @@ final class JournalReplayer implements Journal.Replay {
     private void verifyDigest(String digestName, int storedDigest, int replayedDigest)
             throws IOException {
         if (storedDigest != replayedDigest && !upgrade.isForced()) {
+            var machineAdvice =
+                    durableHost.machines.current().isEmpty()
+                            ? ""
+                            : " A mutable state machine or an incomplete save() can also cause"
+                                    + " this; see \"Correcting a state machine\" in the manual.";
             throw new IOException(
-                    "replaying the journal produced different %s than the original run. %s"
-                            .formatted(digestName, upgrade.replayMismatchAdvice()));
+                    "replaying the journal produced different %s than the original run. %s%s"
+                            .formatted(digestName, upgrade.replayMismatchAdvice(), machineAdvice));
         }
     }
 

@@ -62,6 +62,9 @@ record SnapshotConversion(HostSetup setup, StoredSchema.Reading reading) {
     }
 
     private byte[] message(byte[] message) throws IOException {
+        if (message.length == 0) {
+            return message; // MachineMonitor has withheld its contents.
+        }
         var converted = reading.message(message);
         ExportedSchema.of(setup.code().getClass()).requireDecodable(converted);
         return converted;

@@ -1,8 +1,11 @@
 package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.internal.machine.Machine;
 
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -17,14 +20,42 @@ public final class Snapshots {
     /// Enough for the nesting limit of generated codecs. Only the pages in use take memory.
     private static final long LARGE_STACK_BYTES = 512L << 20;
 
+    /// A captured state, which any thread may encode while the host continues.
+    public interface Captured {
+
+        /// Returns the verified snapshot.
+        ///
+        /// @throws IOException if the encoding would not restore the captured state
+        byte[] encode() throws IOException;
+    }
+
     private Snapshots() {}
+
+    /// Captures the state, on the host's thread. If later steps could change a state machine in
+    /// it, this also encodes and verifies it, so that the snapshot includes none of them.
+    public static Captured captureVerified(DurableHost host) {
+        var stateEncoder = host.captureSnapshot();
+        var machines = host.machines.current();
+        Captured captured = () -> encodeAndVerify(stateEncoder, host.setup(), machines);
+        if (!host.machines.mayChange(machines)) {
+            return captured;
+        }
+        try {
+            var encodedState = captured.encode();
+            return () -> encodedState;
+        } catch (IOException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
 
     /// Captures the state. The supplier cancels a snapshot that cannot be restored.
     public static Supplier<byte[]> capture(DurableHost host, Consumer<String> errorReporter) {
-        var stateEncoder = host.captureSnapshot();
+        var captured = captureVerified(host);
         return () -> {
             try {
-                return encodeAndVerify(stateEncoder, host.setup());
+                return captured.encode();
             } catch (IOException e) {
                 errorReporter.accept(
                         "The journal is kept and will grow, because " + e.getMessage());
@@ -36,11 +67,24 @@ public final class Snapshots {
     /// Encodes a state and checks that the result decodes to the same state.
     public static byte[] encodeAndVerify(Supplier<byte[]> stateEncoder, HostSetup setup)
             throws IOException {
+        return encodeAndVerify(stateEncoder, setup, List.of());
+    }
+
+    private static byte[] encodeAndVerify(
+            Supplier<byte[]> stateEncoder, HostSetup setup, List<Machine> machines)
+            throws IOException {
         try {
             var encodedState = callWithLargeStack(stateEncoder::get);
             var restoredHost = new DurableHost(setup);
             restoredHost.journalReplayer().snapshot(encodedState);
             var reencodedState = callWithLargeStack(restoredHost.captureSnapshot()::get);
+            var copies = restoredHost.machines.current();
+            boolean isSameEncoding = Arrays.equals(encodedState, reencodedState);
+            var _ =
+                    callWithLargeStack(() -> {
+                        verifyCopies(machines, copies, isSameEncoding);
+                        return true;
+                    });
             if (ReplayDigests.unorderedHash(encodedState)
                     != ReplayDigests.unorderedHash(reencodedState)) {
                 throw new IOException("the restored state differs. Check save() and restore().");
@@ -48,6 +92,19 @@ public final class Snapshots {
             return encodedState;
         } catch (IOException e) {
             throw new IOException("the snapshot cannot be read back: " + e.getMessage(), e);
+        }
+    }
+
+    private static void verifyCopies(
+            List<Machine> machines, List<Machine> copies, boolean isSameEncoding)
+            throws IOException {
+        for (int i = 0; i < machines.size(); i++) {
+            var machine = machines.get(i);
+            if (i >= copies.size()
+                    || machine.findDifference(copies.get(i), isSameEncoding).isPresent()) {
+                // This confirms the difference, since a set may list its copies in another order.
+                machine.verifyRoundTrip();
+            }
         }
     }
 

@@ -332,6 +332,11 @@ public final class SessionHost implements Host {
     }
 
     @Override
+    public Optional<Record> stateRecord() {
+        return innerHost.stateRecord();
+    }
+
+    @Override
     public Optional<ReplicaView> replicaView() {
         return innerHost.replicaView();
     }
