@@ -8,6 +8,7 @@ import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.liveness.LivenessResult;
 import dev.ironwright.invariants.report.AssumptionText;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,20 +47,20 @@ record LivenessProofJson(
                                 proofs, failures.isEmpty() ? null : failures.getFirst(), failures));
     }
 
+    static List<LivenessJson.AssumptionJson> assumptionsJson(List<ClaimType> assumptions) {
+        return Values.map(
+                assumptions,
+                it -> new LivenessJson.AssumptionJson(it.name(), AssumptionText.wordsOf(it)));
+    }
+
     private static ArgumentJson argumentJson(LivenessResult.Proved proof) {
-        var assumptions =
-                Values.map(
-                        proof.assumptions(),
-                        it ->
-                                new LivenessJson.AssumptionJson(
-                                        it.name(), AssumptionText.wordsOf(it)));
         return new ArgumentJson(
                 proof.claim(),
                 proof.steps(),
                 proof.fairness(),
                 proof.caveats(),
                 proof.lemmas(),
-                assumptions);
+                assumptionsJson(proof.assumptions()));
     }
 
     private static FailureJson failureJson(

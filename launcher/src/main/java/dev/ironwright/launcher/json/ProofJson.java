@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Report;
+import dev.ironwright.invariants.internal.prove.LivenessSection;
 import dev.ironwright.invariants.internal.prove.ProofCaveats;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.prove.ProofInference;
@@ -45,6 +46,7 @@ public record ProofJson(
         List<UnsupportedJson> unsupportedConstructs,
         Optional<LivenessProofJson> liveness,
         List<String> assumedLemmas,
+        List<LivenessJson.AssumptionJson> livenessAssumptions,
         List<WarningJson> warnings,
         List<String> validatedAt,
         int comparisons,
@@ -215,6 +217,7 @@ public record ProofJson(
                 report.outcome() instanceof ProofOutcome.Conditional it
                         ? it.assumedNames()
                         : List.of(),
+                LivenessProofJson.assumptionsJson(LivenessSection.assumptionsOf(report)),
                 WarningJson.of(document.checkWarnings(), document.loadedModel().warnings()),
                 statistics.validatedBounds(),
                 statistics.comparisonCount(),

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.prover;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.InductionReport;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
@@ -32,11 +33,23 @@ public sealed interface ProofOutcome {
     /// The requested claims hold if the other invariants do, which were assumed. This is no proof.
     ///
     /// @param contractNames the contracts that were assumed without tests
+    /// @param livenessClaims those of the claims that concern liveness
     record Conditional(
-            List<String> claimNames, List<String> assumedNames, List<String> contractNames)
+            List<String> claimNames,
+            List<String> assumedNames,
+            List<String> contractNames,
+            List<ClaimType> livenessClaims)
             implements ProofOutcome {
         public Conditional(List<String> claimNames, List<String> assumedNames) {
-            this(claimNames, assumedNames, List.of());
+            this(claimNames, assumedNames, List.of(), List.of());
+        }
+
+        /// Returns the eventual assumptions of the liveness claims and of their lemmas.
+        public List<ClaimType> livenessAssumptions() {
+            return livenessClaims.stream()
+                    .flatMap(it -> it.assumptions().stream())
+                    .distinct()
+                    .toList();
         }
     }
 

@@ -201,7 +201,7 @@ class ContractProofsTest {
 
         assertEquals(
                 new ProofOutcome.Conditional(
-                        List.of("IsASet"), List.of(), List.of("Empty", "With")),
+                        List.of("IsASet"), List.of(), List.of("Empty", "With"), List.of()),
                 report.outcome());
         assertEquals(List.of(), report.provedClaims());
     }

@@ -5,6 +5,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.invariants.prover.ProofFindings;
+import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.liveness.LivenessResult;
 import dev.ironwright.invariants.report.AssumptionText;
@@ -74,6 +75,13 @@ public record LivenessSection(ProofFindings findings) {
         return Values.filter(findings.livenessProofs(), it -> !it.isLemma());
     }
 
+    /// Returns the eventual assumptions of a proved or a conditional verdict.
+    public static List<ClaimType> assumptionsOf(ProofReport report) {
+        return report.outcome() instanceof ProofOutcome.Conditional conditional
+                ? conditional.livenessAssumptions()
+                : new LivenessSection(report.findings()).assumptions();
+    }
+
     private List<ClaimType> assumptions() {
         return theorems().stream().flatMap(it -> it.assumptions().stream()).distinct().toList();
     }
@@ -88,7 +96,7 @@ public record LivenessSection(ProofFindings findings) {
                 addPremises(proof, report, out);
             }
         }
-        addAssumptions(out);
+        addAssumptions(assumptions(), out);
     }
 
     /// Adds each theorem with the lemmas that it names, and what it rests on.
@@ -104,7 +112,7 @@ public record LivenessSection(ProofFindings findings) {
             }
             addPremises(proof, report, out);
         }
-        addAssumptions(out);
+        addAssumptions(assumptions(), out);
     }
 
     private static void addPremises(
@@ -116,20 +124,22 @@ public record LivenessSection(ProofFindings findings) {
         }
     }
 
-    private void addAssumptions(DocumentBuilder out) {
-        if (!assumptions().isEmpty()) {
+    static void addAssumptions(List<ClaimType> assumptions, DocumentBuilder out) {
+        if (!assumptions.isEmpty()) {
             out.addHeading("Assumed to hold from some point on");
-            assumptions().forEach(it -> out.addText(describe(it)));
+            assumptions.forEach(it -> out.addText(describe(it)));
         }
+    }
+
+    /// Returns the sentence of a verdict that names any assumptions, preceded by a space.
+    static String sentenceOn(List<ClaimType> assumptions) {
+        var names = Values.map(assumptions, ClaimType::name);
+        return names.isEmpty() ? "" : " Liveness assumes " + TextFormat.joinWithAnd(names) + ".";
     }
 
     /// Returns the sentences that the verdict needs, so that it does not overstate a claim.
     String caveats() {
-        var text = new StringBuilder();
-        if (!assumptions().isEmpty()) {
-            var names = TextFormat.joinWithAnd(Values.map(assumptions(), ClaimType::name));
-            text.append(" Liveness assumes %s.".formatted(names));
-        }
+        var text = new StringBuilder(sentenceOn(assumptions()));
         var claimsByRemark = LinkedHashMultimap.<String, String>create();
         for (var proof : theorems()) {
             proof.caveats()

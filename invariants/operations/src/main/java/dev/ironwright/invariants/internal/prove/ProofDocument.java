@@ -96,11 +96,7 @@ public record ProofDocument(
         switch (proofReport.outcome()) {
             case ProofOutcome.Proved _ ->
                     new ProvedSection(proofReport, loadedModel.sources()).addTo(out);
-            case ProofOutcome.Conditional(var _, var assumedNames, var contractNames) -> {
-                out.addItems("Assumed without proof", assumedNames);
-                out.addItems("Contracts assumed without tests", contractNames);
-                addDroppedLemmas(out);
-            }
+            case ProofOutcome.Conditional conditional -> addConditions(conditional, out);
             case ProofOutcome.Violated(var obligation, var search) -> {
                 if (obligations.failures().isEmpty()) {
                     out.addText(
@@ -141,6 +137,17 @@ public record ProofDocument(
                 .ifPresent(
                         it -> new ProvedSection(it, loadedModel.sources()).addAsPartialResult(out));
         return out.build(List.of(verdictSentence()));
+    }
+
+    private void addConditions(ProofOutcome.Conditional outcome, DocumentBuilder out) {
+        out.addItems("Assumed without proof", outcome.assumedNames());
+        out.addItems("Contracts assumed without tests", outcome.contractNames());
+        if (!outcome.livenessClaims().isEmpty()) {
+            LivenessSection.addAssumptions(outcome.livenessAssumptions(), out);
+            out.addHeading("Assumptions");
+            proofReport.assumptions().forEach(out::addText);
+        }
+        addDroppedLemmas(out);
     }
 
     /// Adds the warnings that `check` would give, because a proof of the wrong model also succeeds.
@@ -277,13 +284,16 @@ public record ProofDocument(
                             "Broken contract: ",
                             "%s %s. %s".formatted(contract.getSimpleName(), problem, remedy));
             case ProofOutcome.Violated(var _, var search) -> describeViolation(search);
-            case ProofOutcome.Conditional(var claimNames, var assumedNames, var _) ->
+            case ProofOutcome.Conditional it ->
                     Sentence.caution(
                             "Conditional: ",
                             "the obligations of %s hold, with %s assumed. This is not a proof; run prove without --assume-lemmas for one."
                                             .formatted(
-                                                    TextFormat.joinWithAnd(claimNames),
-                                                    formatCount(assumedNames.size(), "other claim"))
+                                                    TextFormat.joinWithAnd(it.claimNames()),
+                                                    formatCount(
+                                                            it.assumedNames().size(),
+                                                            "other claim"))
+                                    + LivenessSection.sentenceOn(it.livenessAssumptions())
                                     + ProofCaveats.of(proofReport).sentences());
             case ProofOutcome.NotInductive(var _, var instance, var _, var _) ->
                     Sentence.bad(
