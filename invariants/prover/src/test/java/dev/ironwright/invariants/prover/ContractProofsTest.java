@@ -408,4 +408,46 @@ class ContractProofsTest {
 
         assertEquals(new ProofOutcome.Proved(List.of("Wraps")), report.outcome());
     }
+
+    /// The columns are a type, a value of it that throws at the 100,000th step, and a true
+    /// statement about every such value.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            textBlock =
+                    """
+                    List<Integer> ~ Values.append(Collections.nCopies(Math.min(3, 99_999 - s.n), 0), 7) ~ all.isEmpty() || all.size() > 0
+                    Map<Integer, Integer> ~ Map.of(s.n, 1, 100_000, 2) ~ all.size() < 2 || all.keySet().stream().anyMatch(it -> it != 100_000)
+                    List<Integer> ~ Values.concat(List.of(7), List.<Integer>of()).subList(0, s.n < 100_000 ? 1 : 2) ~ all.size() < 2 || all.contains(all.get(1))
+                    """)
+    void trueContractSaysNothingOfACallThatDoesNotRun(String type, String value, String fact) {
+        var source =
+                withMembers(
+                        edited(COUNTER, "greatest(List.of(new Item(s.n)))", "zero(" + value + ")"),
+                        "@Opaque static int zero(%s all) { return 0; }".formatted(type)
+                                + contract(
+                                        "Zero", type + " all", "zero(all) == 0 && (" + fact + ")"));
+
+        assertEquals("Count preserves Small", TestModels.openObligationOf(source));
+        TestModels.assertProved(prove(edited(source, "s.n <= 100_000 && ", "")));
+    }
+
+    @Test
+    void livenessProofAssumesNoContractForAValueThatAConstructorRejects() {
+        var source =
+                withMembers(
+                        COUNTER,
+                        """
+                        @Proof record StaysSmall(State s) implements Settles {
+                            public boolean from() { return true; }
+                            public boolean to() { return s.n < 100_000 && greatest(List.of(new Item(s.n))) < 100_000; }
+                        }
+                        """);
+
+        var report = TestModels.prove(source, SOLVER_ONLY.withProperties(List.of("StaysSmall")));
+
+        assertEquals(
+                "it was not shown that its lemmas imply it",
+                report.findings().livenessFailure().orElseThrow().problem());
+    }
 }

@@ -105,9 +105,12 @@ public final class ContractAxioms {
 
     /// Returns the axioms about the function of a call that the general axiom does not cover.
     List<Axiom> at(String function) {
+        var sources = formula.evaluator().sources();
         return axiomsByCall.computeIfAbsent(
                 function,
-                _ -> formula.evaluator().sources().locatedAt(type(), () -> translateAt(function)));
+                _ ->
+                        sources.locatedAt(
+                                type(), () -> Failures.inAxiom(() -> translateAt(function))));
     }
 
     private List<Axiom> translateAt(String function) {

@@ -4,7 +4,6 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.OpaqueTypes;
-import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
@@ -14,7 +13,6 @@ import dev.ironwright.protocols.HostId;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /// The methods of maps and their entries, in the JDK and in the modelling API's `Values`.
 final class MapMethods {
@@ -59,11 +57,7 @@ final class MapMethods {
             Failures.failIf(map.keys().contains(keysAndValues.get(i)));
             map = map.put(keysAndValues.get(i), keysAndValues.get(i + 1));
         }
-        var keys =
-                IntStream.range(0, keysAndValues.size() / 2)
-                        .mapToObj(i -> keysAndValues.get(2 * i))
-                        .toList();
-        return new SymbolicMap(SymbolicCollection.of(keys).asDistinctSet(), map.lookup());
+        return map;
     }
 
     static Value call(SymbolicMap map, LibraryCall call) {

@@ -62,7 +62,6 @@ final class SetupMethods {
                                     call.integer(1),
                                     call.argument(2)));
             case "over/1" -> layout.withNetwork(networkOf(call.argument(0).term()));
-            case "sharedOneOf/1" -> layout.withShared(call.collection(0));
             case "faults/1" ->
                     layout.withFaults(
                             layout.faults()

@@ -7,7 +7,8 @@ import java.util.function.UnaryOperator;
 
 /// A finite map of unknown size: a set of keys, and a function that gives their values.
 ///
-/// @param lookup never throws, and is meaningless for a value that is not a key
+/// @param lookup throws only if the creation of the map did, and is meaningless for a value that
+///     is not a key
 public record SymbolicMap(SymbolicCollection keys, UnaryOperator<Value> lookup) implements Value {
     public static final SymbolicMap EMPTY =
             new SymbolicMap(SymbolicCollection.EMPTY.toSet(), _ -> Marker.UNDEFINED);
@@ -38,13 +39,14 @@ public record SymbolicMap(SymbolicCollection keys, UnaryOperator<Value> lookup) 
 
     /// Returns the value of a key. It is meaningless unless the map contains the key.
     public Value valueAt(Value key) {
-        return Failures.ignored(() ->
+        return Failures.alreadyRecorded(() ->
                 Choices.mapAlternatives(
                         key,
                         alternative ->
-                                keys.contains(alternative).isFalse()
-                                        ? Marker.UNDEFINED
-                                        : lookup.apply(alternative)));
+                                Failures.guarded(
+                                        keys.contains(alternative),
+                                        Marker.UNDEFINED,
+                                        () -> lookup.apply(alternative))));
     }
 
     public Value getOrDefault(Value key, Value defaultValue) {
