@@ -163,6 +163,35 @@ class LivenessAssumptionsTest {
     }
 
     @Test
+    void conditionalVerdictListsTheAssumptions() {
+        assertContains(
+                run(78, "prove", "--property", "Done", "--assume-lemmas"),
+                "Quiet: the noise ends.",
+                "Executions are fair as the setup declares.",
+                "Liveness assumes Quiet.");
+        assertContains(
+                run(78, "prove", "--property", "Done", "--assume-lemmas", "--format", "json"),
+                "\"proved\":[]",
+                "\"livenessAssumptions\":[{\"name\":\"Quiet\",\"description\":\"the noise"
+                        + " ends\"}]");
+    }
+
+    @Test
+    void verdictNamesCodeThatMayBreakAnAssumption() throws IOException {
+        var label = "@Opaque static String label(int n) { return n == 4711 ? null : \"a\"; }";
+        Files.writeString(
+                folder.resolve("Shop.java"),
+                MODEL.replace("record Flicker", label + " record Flicker")
+                        .replace("return self.noisy ?", "label(at.index()); return self.noisy ?"));
+
+        var report = run(0, "prove", "--property", "Done");
+
+        assertContains(
+                report.substring(report.lastIndexOf("Proved:")),
+                "an opaque value may contain null (Shop.java:");
+    }
+
+    @Test
     void exportNamesTheAssumptions() throws IOException {
         var project = output.resolve("shop");
         run(0, "generate", "--out", project.toString());

@@ -49,6 +49,7 @@ class IronFleetProofsTest {
         assertEquals(testedCount, proved.testedContracts().size(), proved::toString);
         assertTrue(report.provedClaims().containsAll(List.of(claims.split(" "))));
         assertTrue(report.parameters().stream().noneMatch(it -> it.contains("<=")));
+        assertEquals(List.of(), report.doubts());
         return report;
     }
 

@@ -19,11 +19,13 @@ import java.util.Set;
 /// @param unexercisedClaims the proved claims that the short check never evaluated, or that have a
 ///     premise which was never true
 /// @param vacuousLiveness the proved liveness claims whose assumptions were never satisfied
+/// @param doubts the sentences about code that may break an assumption
 /// @param isCheckComplete whether the short check explored all states at its bounds
 public record ProofCaveats(
         List<String> falseClaims,
         List<String> unexercisedClaims,
         List<String> vacuousLiveness,
+        List<String> doubts,
         boolean isCheckComplete) {
     private static final Set<CheckWarnings.Kind> VACUITY_KINDS =
             Set.of(CheckWarnings.Kind.NEVER_ASKED, CheckWarnings.Kind.PREMISE_NEVER_TRUE);
@@ -39,6 +41,7 @@ public record ProofCaveats(
                 report.omittedClaims().keySet().stream().filter(report::isKnownToBeFalse).toList(),
                 check.map(it -> unexercisedClaimsOf(report, it)).orElse(List.of()),
                 vacuousLiveness,
+                report.doubts(),
                 check.filter(it -> it.verdict() instanceof Verdict.Holds).isPresent());
     }
 
@@ -79,7 +82,9 @@ public record ProofCaveats(
 
     /// An incomplete check may just have stopped before the states that a claim is about.
     boolean needAttention() {
-        return !falseClaims.isEmpty() || (isCheckComplete && !vacuousClaims().isEmpty());
+        return !falseClaims.isEmpty()
+                || !doubts.isEmpty()
+                || (isCheckComplete && !vacuousClaims().isEmpty());
     }
 
     /// Returns the sentences for the verdict, each preceded by a space. [LivenessSection] reports
@@ -97,6 +102,7 @@ public record ProofCaveats(
                                     TextFormat.joinWithAnd(unexercisedClaims),
                                     isCheckComplete ? "a bounded" : "an incomplete"));
         }
+        doubts.forEach(it -> text.append(" ").append(it));
         return text.toString();
     }
 }
