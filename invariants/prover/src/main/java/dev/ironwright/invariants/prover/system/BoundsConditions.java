@@ -27,8 +27,8 @@ record BoundsConditions(BoundsType type) {
 
     /// Returns a text for each conjunct, such as `nodes > 3 * faulty`.
     ///
-    /// @param checkLocations the source lines to refer to if a conjunct has no short text
-    List<String> describe(Term condition, List<String> checkLocations) {
+    /// @param summary the text for the conjuncts that have no short one
+    List<String> describe(Term condition, String summary) {
         var texts = new ArrayList<String>();
         // The translations of `/` and `%` have a case for negative numbers, which is dropped here.
         var rest =
@@ -50,7 +50,7 @@ record BoundsConditions(BoundsType type) {
                             Map.of(first, Terms.TRUE, Terms.not(first), Terms.FALSE));
         }
         if (texts.removeIf(text -> text.contains(UNPRINTABLE))) {
-            texts.add("bounds that pass the checks at " + String.join(", ", checkLocations));
+            texts.add(summary);
         }
         return texts;
     }

@@ -71,7 +71,9 @@ public final class SymbolicBounds {
     /// Returns the conditions under which neither the constructor nor the setup throws.
     List<String> describeChecks(Term setupFailure) {
         var isAccepted = Terms.not(Terms.or(construction.failure(), setupFailure));
-        return new BoundsConditions(type).describe(isAccepted, Failures.boundsChecks());
+        var locations = String.join(", ", Failures.boundsChecks());
+        return new BoundsConditions(type)
+                .describe(isAccepted, "bounds that pass the checks at " + locations);
     }
 
     /// Returns the constructor's arguments for the bounds that are not fixed, by name.

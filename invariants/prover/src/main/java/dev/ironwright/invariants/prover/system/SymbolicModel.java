@@ -6,8 +6,11 @@ import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.protocols.Network;
+import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
@@ -45,16 +48,26 @@ public record SymbolicModel(
                                     Failures.attemptWithCertainFailures(() ->
                                             TransitionSystem.layoutOf(
                                                     evaluator, model, bounds.value()));
-                            var layout =
+                            var declared =
                                     networkOverride
                                             .map(setup.result()::withNetwork)
                                             .orElse(setup.result());
+                            var isRejected = hasRejectedPartitions(model, declared);
+                            var layout =
+                                    isRejected.isFalse()
+                                            ? declared
+                                            : declared.withFaults(
+                                                    declared.faults().withPartitions(Terms.FALSE));
                             var assumptions = new ArrayList<>(bounds.assumptions());
-                            assumptions.add(Terms.not(setup.failure()));
+                            assumptions.add(Terms.not(Terms.or(setup.failure(), isRejected)));
                             layout.roles()
                                     .forEach(role ->
                                             assumptions.add(Terms.atMost(Terms.ZERO, role.size())));
-                            var checks = describeChecks(evaluator, model, bounds, setup.failure());
+                            var checks =
+                                    Values.concat(
+                                            describeChecks(
+                                                    evaluator, model, bounds, setup.failure()),
+                                            describeNoPartitions(model, isRejected));
                             var system =
                                     new TransitionSystem(
                                             evaluator,
@@ -73,6 +86,21 @@ public record SymbolicModel(
                             });
                             return symbolicModel;
                         });
+    }
+
+    /// Returns the condition that the bounds combine partitions with a [ReadInbox] action. The
+    /// checker rejects that, so a theorem must not include those bounds.
+    private static Term hasRejectedPartitions(Model model, Layout layout) {
+        boolean readsInbox =
+                model.actions().stream()
+                        .map(ActionType::record)
+                        .anyMatch(ReadInbox.class::isAssignableFrom);
+        return readsInbox ? layout.faults().allowsPartitions() : Terms.FALSE;
+    }
+
+    private static List<String> describeNoPartitions(Model model, Term isRejected) {
+        return new BoundsConditions(model.bounds())
+                .describe(Terms.not(isRejected), "bounds that allow no partition");
     }
 
     /// A library call may also reject bounds. That is not assumed, but it limits the theorem too.
