@@ -126,7 +126,6 @@ class TranslationLimitsTest {
                         .withFixedBounds(Map.of("nodes", "3"))
                         .withCounterexampleSearch(false);
         assertEquals(
-                "Arrives",
-                prove(source, request).findings().livenessFailure().orElseThrow().claim());
+                "Arrives", prove(source, request).findings().livenessProofs().getFirst().claim());
     }
 }

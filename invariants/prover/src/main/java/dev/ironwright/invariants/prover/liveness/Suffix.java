@@ -57,9 +57,9 @@ final class Suffix {
         steps = new ArrayList<>(fairness.recurringSteps());
     }
 
-    /// Returns a copy with one more fact.
-    Suffix with(Fact fact) {
-        var copy = new Suffix(queries, fairness, finiteness, measures, Values.append(facts, fact));
+    /// Returns a copy with more facts.
+    Suffix with(List<Fact> more) {
+        var copy = new Suffix(queries, fairness, finiteness, measures, Values.concat(facts, more));
         copy.steps.retainAll(steps);
         copy.ranks.putAll(ranks);
         copy.disabled.addAll(disabled);

@@ -27,7 +27,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
@@ -41,6 +40,9 @@ final class SuffixProof {
     private static final String MAY_REORDER =
             " A fair step may also do nothing but reorder a collection; skip such a step, or use"
                     + " Set.copyOf and Map.copyOf throughout the model.";
+
+    /// A condition that may hold from the start until the goal.
+    private record Guess(String text, Function<SymbolicState, Term> holds) {}
 
     private final Queries queries;
     private final SymbolicFairness fairness;
@@ -85,7 +87,37 @@ final class SuffixProof {
         return suffix.ranks().keySet().stream()
                 .flatMap(it -> proveByCases(suffix, it).stream())
                 .findFirst()
+                .or(() -> proveFromInitialPackets(suffix))
                 .orElseGet(() -> failure(suffix));
+    }
+
+    /// Guesses that the packets with which the claim's hosts start stay in flight until the goal.
+    private Optional<LivenessResult> proveFromInitialPackets(Suffix suffix) {
+        if (!claim.type().is(Eventually.class)) {
+            return Optional.empty();
+        }
+        var guesses = new ArrayList<Guess>();
+        for (var message : system.messageClasses()) {
+            for (var host : claim.hosts().entrySet()) {
+                var text =
+                        "some %s to %s stays in flight"
+                                .formatted(message.getSimpleName(), host.getKey());
+                guesses.add(
+                        new Guess(
+                                text,
+                                at ->
+                                        not(
+                                                system.packetsTo(at, message, host.getValue())
+                                                        .isEmpty())));
+            }
+        }
+        var stable = stableFacts(suffix.facts().getFirst(), guesses);
+        if (stable.isEmpty()) {
+            return Optional.empty();
+        }
+        var extended = suffix.with(stable);
+        return saturate(extended)
+                .map(it -> Argument.of(claim, Values.append(extended.facts(), it)));
     }
 
     /// Returns the condition that a state from which the goal must be reached satisfies a condition.
@@ -115,7 +147,7 @@ final class SuffixProof {
                                         and(limit, missesGoal.apply(state)),
                                         missesGoal)));
         if (claim.type().is(LeadsTo.class) || claim.type().is(Eventually.class)) {
-            facts.addAll(stableFacts(facts.getFirst()));
+            facts.addAll(stableFacts(facts.getFirst(), guessesAboutFlags()));
         }
         // The start may precede the suffix, so the stable facts must not rest on these.
         for (var it : assumptions) {
@@ -155,37 +187,39 @@ final class SuffixProof {
                 + (type.is(EventuallyAlways.class) ? "again and again" : "from some point on");
     }
 
-    /// Finds the conditions that hold from the start until the goal. Faults must preserve them too.
-    private List<Fact> stableFacts(Fact hypothesis) {
-        var candidates = new LinkedHashMap<Fact, Function<SymbolicState, Term>>();
-        BiConsumer<String, Function<SymbolicState, Term>> add =
-                (text, holds) -> {
-                    if (queries.refutes(
-                            holds,
-                            text + " at the start",
-                            List.of(),
-                            Effort.QUICK,
-                            () -> anyStart(holds.andThen(Terms::not)))) {
-                        candidates.put(
-                                new Fact(
-                                        Fact.Kind.STABLE,
-                                        "Until the goal, " + text,
-                                        holds.apply(state),
-                                        holds),
-                                holds);
-                    }
-                };
+    private List<Guess> guessesAboutFlags() {
+        var guesses = new ArrayList<Guess>();
         if (claim.type().is(LeadsTo.class)) {
-            add.accept("`from()` stays true", claim::trigger);
+            guesses.add(new Guess("`from()` stays true", claim::trigger));
         }
         for (var measure : measures) {
             flagOf(measure)
                     .ifPresent(flag -> {
-                        add.accept(measure.name() + " stays true", flag);
-                        add.accept(measure.name() + " stays false", flag.andThen(Terms::not));
+                        guesses.add(new Guess(measure.name() + " stays true", flag));
+                        guesses.add(
+                                new Guess(
+                                        measure.name() + " stays false", flag.andThen(Terms::not)));
                     });
         }
+        return guesses;
+    }
 
+    /// Finds the guesses that hold from the start until the goal. Faults must preserve them too.
+    private List<Fact> stableFacts(Fact hypothesis, List<Guess> guesses) {
+        assert hypothesis.kind() == Fact.Kind.HYPOTHESIS;
+        var candidates = new LinkedHashMap<Fact, Function<SymbolicState, Term>>();
+        for (var guess : guesses) {
+            var holds = guess.holds;
+            if (queries.refutes(
+                    holds,
+                    guess.text + " at the start",
+                    List.of(),
+                    Effort.QUICK,
+                    () -> anyStart(holds.andThen(Terms::not)))) {
+                var text = "Until the goal, " + guess.text;
+                candidates.put(new Fact(Fact.Kind.STABLE, text, holds.apply(state), holds), holds);
+            }
+        }
         // The candidates are assumed only before a step.
         var assumptions =
                 Maps.toMap(
@@ -313,7 +347,7 @@ final class SuffixProof {
         }
         var facts = new LinkedHashSet<Fact>();
         for (var fact : cases) {
-            var branch = suffix.with(fact);
+            var branch = suffix.with(List.of(fact));
             var contradiction = saturate(branch);
             if (contradiction.isEmpty()) {
                 return Optional.empty();
