@@ -4,6 +4,7 @@ import static dev.ironwright.invariants.prover.TestModels.edited;
 import static dev.ironwright.invariants.prover.TestModels.prove;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,21 +88,113 @@ class EnablednessProofsTest {
         "false, proved, proved",
         "clock < 5, unknown, proved",
         "clock == 9, unknown, proved",
-        "clock < 6, unknown, unknown"
+        "clock < 6, unknown, unknown",
+        "clock >= 10, unknown, unknown",
+        "clock < 5 || clock > 5_000_000_000L, unknown, unknown",
+        "clock % 2 == 0, unknown, unknown",
+        "clock > self.since + 10, unknown, unknown"
     })
     void withAnyClockOnlyAHelpfulStepMayWaitForAReading(
             String guard, String automatic, String helped) {
         var source =
                 edited(
-                        edited(
-                                MODEL,
-                                "public class",
-                                "@Theorem(value = Beat.Starts.class, anyClock = true) public"
-                                        + " class"),
+                        withAnyClock(MODEL),
                         "if (self.started)",
                         "if (self.started || " + guard + ")");
 
         assertVerdict(automatic, source);
         assertVerdict(helped, withHelpfulStep(source));
+    }
+
+    private static String withAnyClock(String source) {
+        return edited(
+                source,
+                "public class",
+                "@Theorem(value = Beat.Starts.class, anyClock = true) public class");
+    }
+
+    /// The columns are the kind of an action, its input, its fairness and its helpful step.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            textBlock =
+                    """
+                    Receive ~ Packet ~ fairDelivery() ~ @Helpful boolean helps(Packet<Go> it) { return it.destination().equals(host.id()); }
+                    ReadInbox ~ Inbox ~ weaklyFair(Start.class) ~ ''
+                    """)
+    void helpfulReceiptMayWaitButNotExpire(
+            String kind, String input, String fairness, String selector) {
+        var source =
+                edited(
+                        receiving(kind, input, fairness),
+                        "implements Eventually {",
+                        "implements Eventually {" + selector);
+        var helped = selector.isEmpty() ? withHelpfulStep(source) : source;
+
+        assertVerdict("proved", edited(helped, "GUARD", "clock < 5"));
+        var failure =
+                prove(edited(helped, "GUARD", "clock > 5"), REQUEST).findings().livenessFailure();
+        assertTrue(failure.orElseThrow().problem().endsWith("stays enabled as its clock advances"));
+    }
+
+    /// The columns are a network, a guard and the verdict. No lemma mentions the initial packet.
+    @ParameterizedTest
+    @CsvSource({
+        "UNORDERED_DUPLICATING, false, proved",
+        "UNORDERED, false, proved",
+        "UNORDERED_LOSSY, false, unknown",
+        "UNORDERED, clock > 5, unknown"
+    })
+    void initialPacketIsReceivedIfEveryReadingAllowsIt(
+            String network, String guard, String verdict) {
+        var source = receiving("Receive", "Packet", "fairDelivery().over(Network." + network + ")");
+        var withoutLemma = edited(source, "implements Invariant", "implements Reachable");
+
+        assertVerdict(verdict, edited(withoutLemma, "GUARD", guard));
+    }
+
+    /// The columns are the budget of partitions, and the condition that the theorem states.
+    @ParameterizedTest
+    @CsvSource({"bounds.cuts, cuts <= 0", "Math.abs(bounds.cuts), bounds that allow no partition"})
+    void theoremAboutAnInboxExcludesPartitions(String budget, String condition) {
+        var settings = "weaklyFair(Start.class).faults(new Faults().partitions(" + budget + "))";
+        var source = edited(receiving("ReadInbox", "Inbox", settings), "GUARD", "in.isEmpty()");
+
+        var report = prove(withHelpfulStep(source), REQUEST);
+
+        TestModels.assertProved(report);
+        assertEquals(condition, report.parameters().getLast());
+        assertTrue(report.assumptions().stream().noneMatch(it -> it.contains("partitioned")));
+    }
+
+    private static String receiving(String kind, String input, String settings) {
+        return withAnyClock(
+                """
+                import dev.ironwright.protocols.*;
+                import java.util.*;
+
+                public class Beat implements Protocol<Beat.Bounds> {
+                    record Bounds(@Default("2") @Range(min = 1) int hosts, @Default("0") int cuts) {
+                        List<Long> clocks() { return List.of(0L, 5L); }
+                    }
+                    record Host(boolean started, long since) {}
+                    record Go() implements Message {}
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Host.class, bounds.hosts, at -> Outcome.to(new Host(false, 0)).send(at.self(), new Go())).%s;
+                    }
+                    record Start(@Now long clock) implements %s<Host, Go> {
+                        public Outcome<Host> step(Host self, %s<Go> in, Local at) {
+                            return self.started || GUARD ? skip("may not start") : to(new Host(true, clock));
+                        }
+                    }
+                    record IsInvited(At<Host> host, Packets<Go> all) implements Invariant {
+                        public boolean holds() { return all.stream().anyMatch(it -> it.destination().equals(host.id())); }
+                    }
+                    record Starts(At<Host> host) implements Eventually {
+                        public boolean holds() { return host.state().started; }
+                    }
+                }
+                """
+                        .formatted(settings, kind, input));
     }
 }

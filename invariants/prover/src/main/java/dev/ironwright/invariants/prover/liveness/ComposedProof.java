@@ -6,6 +6,7 @@ import static dev.ironwright.invariants.prover.logic.Terms.not;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Premise;
+import dev.ironwright.invariants.prover.system.SymbolicDomains.Readings;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.invariants.prover.system.SymbolicStep;
 import dev.ironwright.invariants.prover.system.TransitionSystem;
@@ -155,11 +156,8 @@ final class ComposedProof {
                 "the helpful host keeps running",
                 premises,
                 () -> and(isPending(), not(fairness.keepsRunning(host))));
-        require(
-                fairStep.name() + " is enabled",
-                CHANGE_STEP,
-                premises,
-                () -> and(isPending(), not(fairness.canTake(fairStep, state, isHelpful))));
+        requireEnabled(
+                fairStep, readings -> fairness.canTake(fairStep, state, readings, isHelpful));
         requireEffect(fairStep, isHelpful);
     }
 
@@ -195,20 +193,30 @@ final class ComposedProof {
                 "the delivery of the helpful packets is fair",
                 premises,
                 () -> and(isPending(), not(helpful.allMatch(fairness::isDelivered))));
+        requireEnabled(
+                fairStep,
+                readings ->
+                        helpful.allMatch(packet ->
+                                fairness.canTake(
+                                        fairStep, state, readings, it -> Equality.of(it, packet))));
+        requireEffect(fairStep, isHelpful);
+    }
+
+    /// The checker's clock keeps offering the readings of its domain, but a real one passes them.
+    private void requireEnabled(FairStep fairStep, Function<Readings, Term> isEnabled) {
         require(
                 fairStep.name() + " is enabled",
                 CHANGE_STEP,
                 premises,
-                () ->
-                        and(
-                                isPending(),
-                                helpful.anyMatch(packet ->
-                                        not(
-                                                fairness.canTake(
-                                                        fairStep,
-                                                        state,
-                                                        it -> Equality.of(it, packet))))));
-        requireEffect(fairStep, isHelpful);
+                () -> and(isPending(), not(isEnabled.apply(Readings.DECLARED))));
+        if (system.domains().allowsAnyClock()
+                && fairStep.actions().stream().anyMatch(ActionType::readsClock)) {
+            require(
+                    fairStep.name() + " stays enabled as its clock advances",
+                    "name a step that does not expire with @Helpful",
+                    premises,
+                    () -> and(isPending(), not(isEnabled.apply(Readings.LATE))));
+        }
     }
 
     /// Every helpful step reaches the goal or leaves the suffix, so none of them is a stuttering step.
@@ -265,16 +273,11 @@ final class ComposedProof {
     private List<String> boundCaveats() {
         var limits = new ArrayList<>(Values.map(constantRanks, it -> claim.rank(state, it)));
         facts.forEach(it -> limits.addAll(it.domainsIn(state)));
-        var caveats = new ArrayList<String>();
-        system.domains()
-                .integerBounds()
-                .keySet()
-                .forEach(name -> {
-                    if (limits.stream().anyMatch(it -> system.domains().mentionsLimit(it, name))) {
-                        caveats.add(Argument.caveatFor(name));
-                    }
-                });
-        return caveats;
+        var domains = system.domains();
+        return domains.numbersOfBounds().keySet().stream()
+                .filter(name -> limits.stream().anyMatch(it -> domains.mentionsLimit(it, name)))
+                .map(Argument::caveatFor)
+                .toList();
     }
 
     private void requireOfSteps(String text, Function<SymbolicStep, Term> violation) {

@@ -13,6 +13,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.CollectionOrders;
 import dev.ironwright.invariants.prover.system.Cases;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
+import dev.ironwright.invariants.prover.system.SymbolicDomains.Readings;
 import dev.ironwright.invariants.prover.system.SymbolicNetwork;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.invariants.prover.system.SymbolicStep;
@@ -51,7 +52,6 @@ public final class SymbolicFairness {
                     "hosts",
                     "over",
                     "shared",
-                    "sharedOneOf",
                     "ghost",
                     "withoutGhost",
                     "faults",
@@ -356,9 +356,13 @@ public final class SymbolicFairness {
                                 isDue(fairStep, state, step)));
     }
 
-    /// Like [#isEnabled] within its declaration, but the step may change nothing, and one reading of a
-    /// clock's domain suffices.
-    Term canTake(FairStep fairStep, SymbolicState state, Function<Value, Term> isSelected) {
+    /// Like [#isEnabled] within its declaration, but the step may change nothing, and its clock
+    /// has the given readings.
+    Term canTake(
+            FairStep fairStep,
+            SymbolicState state,
+            Readings readings,
+            Function<Value, Term> isSelected) {
         Function<SymbolicStep, Term> isTaken =
                 step ->
                         and(
@@ -366,7 +370,7 @@ public final class SymbolicFairness {
                                 isDue(fairStep, state, step));
         return anyDeclaration(
                 fairStep,
-                () -> anyCertainStep(system.withDeclaredClocks(), fairStep, state, isTaken));
+                () -> anyCertainStep(system.withReadings(readings), fairStep, state, isTaken));
     }
 
     /// Returns true only if no fault or assumption relieves the system of a step.

@@ -33,8 +33,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The values that the parameters of actions and claims range over, by the rules of `Domains`.
-public record SymbolicDomains(
-        Evaluator evaluator, Value bounds, Layout layout, boolean allowsAnyClock) {
+public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, Readings readings) {
+    /// The values that a `@Now` component takes.
+    public enum Readings {
+        /// Those of its domain.
+        DECLARED,
+        ANY,
+        /// Any from some time on, which does not depend on the state.
+        LATE
+    }
+
+    /// The least distance of a late reading from the domain. Any constant is sound. A large one
+    /// skips the early periods in which a step is disabled.
+    private static final Term LEAST_DELAY = Term.number(1 << 30);
+
+    public boolean allowsAnyClock() {
+        return readings == Readings.ANY;
+    }
 
     public SymbolicCollection of(Parameter parameter) {
         var parameterClass = StatePaths.rawClassOf(parameter.type());
@@ -66,18 +81,29 @@ public record SymbolicDomains(
                             .findFirst()
                             .map(parameter -> subsetsOf(parameter).orElseGet(() -> of(parameter)))
                             .map(domain ->
-                                    allowsAnyClock && component.isAnnotationPresent(Now.class)
-                                            ? shifted(domain, component.getName())
+                                    component.isAnnotationPresent(Now.class)
+                                            ? readingsOf(domain, component.getName())
                                             : domain)
                             .orElseGet(() -> SymbolicCollection.of(sharedValue)));
         }
         return instancesOf(type.record(), componentDomains);
     }
 
-    /// Adds an unknown number to the readings of a clock. It is 0 in sampled states.
-    private static SymbolicCollection shifted(SymbolicCollection readings, String name) {
+    /// Adds unknown numbers to the domain of a clock. They are 0 in sampled states.
+    private SymbolicCollection readingsOf(SymbolicCollection domain, String name) {
         var offset = Term.function("offset!" + name, false, List.of());
-        return readings.map(it -> Value.of(Terms.plus(it.term(), offset)));
+        return switch (readings) {
+            case DECLARED -> domain;
+            case ANY -> domain.map(it -> Value.of(Terms.plus(it.term(), offset)));
+            case LATE -> domain.map(it -> Value.of(anyTimeAfter(it.term(), name)));
+        };
+    }
+
+    /// Each reading has its own delay, so a proof covers the case that all become one late time.
+    private static Term anyTimeAfter(Term reading, String name) {
+        var delay = Term.function("delay!" + name, false, List.of(reading));
+        return Terms.plus(
+                reading, Terms.conditional(Terms.less(delay, LEAST_DELAY), LEAST_DELAY, delay));
     }
 
     /// Returns the values of a parameter that ranges over subsets.
@@ -206,13 +232,19 @@ public record SymbolicDomains(
         return termsByName;
     }
 
-    /// Returns true if a term depends on an integer bound other than the size of a role.
+    /// Returns true if a term depends on a number of a bound other than the size of a role.
     public boolean mentionsLimit(Term term, String boundName) {
-        var bound = integerBounds().get(boundName);
-        return bound != null
-                && !bound.name().isEmpty()
-                && layout.roles().stream().noneMatch(it -> it.size().equals(bound))
-                && term.anySubterm(bound::equals);
+        var path = StatePaths.ofBound(boundName);
+        var functions = Set.of(path, StatePaths.length(path), StatePaths.element(path));
+        return term.anySubterm(
+                it -> functions.contains(it.name()) && (it.isBoolean() || !isSizeOfRole(it)));
+    }
+
+    private boolean isSizeOfRole(Term number) {
+        var sizeOfList = SymbolicCollection.range(Terms.ZERO, number).size();
+        return layout.roles().stream()
+                .map(Role::size)
+                .anyMatch(it -> it.equals(number) || it.equals(sizeOfList));
     }
 
     /// Returns the integers of each bound: its value, or the length and the elements of a list.
