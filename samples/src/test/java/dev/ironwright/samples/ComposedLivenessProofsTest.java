@@ -122,11 +122,15 @@ class ComposedLivenessProofsTest {
                     isStable
                             && argument.fairness()
                                     .contains("weak fairness of CheckForViewTimeout"));
+            // The default bounds break the assumptions. Another test finds the witnesses.
+            assertTrue(argument.caveats().getLast().startsWith("No witness:"), argument::toString);
             assertTrue(
-                    argument.caveats().stream().allMatch(it -> it.contains("`maxIntegerVal`")),
+                    argument.caveats().reversed().stream()
+                            .skip(1)
+                            .allMatch(it -> it.contains("`maxIntegerVal`")),
                     argument::toString);
         }
-        assertEquals(1, argumentOf(report, "ClientGetsReply").caveats().size());
+        assertEquals(2, argumentOf(report, "ClientGetsReply").caveats().size());
     }
 
     /// The columns are the lemma that stays open, a text and its replacement.

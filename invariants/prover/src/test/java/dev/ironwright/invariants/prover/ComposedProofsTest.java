@@ -24,9 +24,8 @@ import java.util.List;
 
 /// Tests liveness proofs with lemmas and assumptions, and claims that each break one side condition.
 class ComposedProofsTest {
-    private static final ProofRequest EXPLAINED =
-            ProofRequest.DEFAULT.withProperties(List.of("Goal"));
-    private static final ProofRequest SOLVER_ONLY = EXPLAINED.withCounterexampleSearch(false);
+    static final ProofRequest EXPLAINED = ProofRequest.DEFAULT.withProperties(List.of("Goal"));
+    static final ProofRequest SOLVER_ONLY = EXPLAINED.withCounterexampleSearch(false);
     private static final String MODEL =
             """
             import dev.ironwright.protocols.*;
@@ -104,7 +103,7 @@ class ComposedProofsTest {
                     + " it.message().count == host.state().count; }";
 
     /// Returns the model with a claim `Goal` about one host.
-    private static String withGoal(
+    static String withGoal(
             String annotations, String kind, String from, String to, String members) {
         return withMembers(
                 MODEL,
@@ -118,11 +117,11 @@ class ComposedProofsTest {
                         .formatted(annotations, kind, from, to, members));
     }
 
-    private static String withGoal(String annotations, String kind, String from, String to) {
+    static String withGoal(String annotations, String kind, String from, String to) {
         return withGoal(annotations, kind, from, to, from.contains("helps") ? LAST_PING : "");
     }
 
-    private static LivenessResult.Proved argumentOf(String source, ProofRequest request) {
+    static LivenessResult.Proved argumentOf(String source, ProofRequest request) {
         var report = prove(source, request);
         assertProved(report);
         return report.findings().livenessProofs().getLast();
