@@ -2,6 +2,7 @@ package dev.ironwright.protocols.generator.parts;
 
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.generator.compile.ExactText;
+import dev.ironwright.protocols.generator.compile.SourceStubs;
 import dev.ironwright.protocols.generator.internal.tokens.Tokens;
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.steps.ActionText;
@@ -167,7 +168,7 @@ public final class Projects {
                         importResolver.fileWithImports(
                                 className, generatedByComment(), classCode)));
         var sources = new LinkedHashMap<>(completeFiles);
-        sources.putAll(requiredSupportFiles(codeByClass));
+        sources.putAll(SourceStubs.of(requiredSupportFiles(codeByClass)));
         var overflowCheckedSources = ExactText.of(sources, classCollector.typeNames()::runtime);
         codeByClass.replaceAll((className, classCode) -> {
             var path = layout.sourcePathOf(layout.basePackage() + "." + className);
