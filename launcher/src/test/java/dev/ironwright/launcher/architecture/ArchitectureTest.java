@@ -249,6 +249,23 @@ class ArchitectureTest {
     }
 
     @Test
+    void schemaDependsOnNoHostOrSession() {
+        classes()
+                .that()
+                .resideInAPackage("dev.ironwright.runtime.internal.schema")
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        "",
+                        "java..",
+                        "org.jspecify..",
+                        "dev.ironwright.runtime.internal.schema",
+                        "dev.ironwright.runtime.internal.io")
+                .because("the stored types must not depend on how a host is wrapped")
+                .check(code);
+    }
+
+    @Test
     void packagesFormNoCycle() {
         slices().matching("dev.ironwright.(**)")
                 .should()

@@ -228,6 +228,11 @@ class ReleasedCodeDigestTest {
                     assertEquals(columns[1], cluster.ask(columns[0]));
                 }
                 assertFalse(cluster.reports().contains("is rejected"), cluster.reports());
+                var identity =
+                        config.data()
+                                .orElseThrow()
+                                .resolve(config.servers().getFirst() + "/identity");
+                assertTrue(Files.readString(identity).contains("schema messages = "));
                 cluster.kill();
             }
         }

@@ -8,6 +8,7 @@ import dev.ironwright.runtime.internal.host.HostSnapshot;
 import dev.ironwright.runtime.internal.host.Rebuilding;
 import dev.ironwright.runtime.internal.host.Snapshots;
 import dev.ironwright.runtime.internal.host.UpgradeCheck;
+import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
 import dev.ironwright.runtime.internal.schema.StoredSchema;
 
@@ -175,7 +176,7 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                     new ServerImage(
                             image.incarnation(),
                             image.properties(),
-                            Snapshots.callWithLargeStack(host.captureSnapshot()::get)));
+                            LargeStack.call(host.captureSnapshot()::get)));
             timeMillis = Math.max(timeMillis, host.timeMillis);
         }
         var allServers = configuration.servers();
@@ -211,7 +212,7 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
             throws IOException {
         var setup = hostSetup(server);
         var state =
-                Snapshots.callWithLargeStack(() ->
+                LargeStack.call(() ->
                                 setup.start().replicaView().orElseThrow().rebuild(survivorViews))
                         .orElseThrow(ClusterBackups::tooFewSurvivorsError);
         var peerLinkStates =

@@ -2,7 +2,7 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.internal.host.Latest;
 import dev.ironwright.runtime.internal.host.ShutdownHook;
-import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
 import org.jspecify.annotations.Nullable;
@@ -285,7 +285,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         synchronized S get() {
             if (state == null) {
                 try {
-                    state = view.state.apply(Snapshots.callWithLargeStack(this::decode));
+                    state = view.state.apply(LargeStack.call(this::decode));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

@@ -1,6 +1,6 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
 import dev.ironwright.runtime.internal.schema.StoredSchema;
@@ -40,14 +40,14 @@ public record HostSetup(
     /// For internal use; this member is not public API.
     public Host start() {
         var host = code.start(self, hosts, parameters);
-        return code.expiresSessions() ? new SessionHost(this, host) : host;
+        return code.expiresSessions() ? new SessionHost(code, hosts, parameters, host) : host;
     }
 
     /// For internal use; this member is not public API.
     public Host restore(byte[] encodedState) throws IOException {
-        return Snapshots.callWithLargeStack(() ->
+        return LargeStack.call(() ->
                 code.expiresSessions()
-                        ? SessionHost.restore(this, encodedState)
+                        ? SessionHost.restore(code, self, hosts, parameters, encodedState)
                         : code.restoreSnapshot(self, hosts, parameters, encodedState));
     }
 

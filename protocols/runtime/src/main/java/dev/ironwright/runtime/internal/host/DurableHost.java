@@ -57,7 +57,7 @@ public final class DurableHost {
     /// See [UpgradeCheck#BASELINE_DIGEST_KEY]; empty if the code has never changed.
     public String upgradeBaseline = "";
 
-    /// See [StoredSchema#CLIENTS_KEY]; empty without a data directory or a schema.
+    /// See `StoredSchema.CLIENTS_KEY`; empty without a data directory or a schema.
     public Optional<String> assumedClients = Optional.empty();
 
     /// Describes the changes of types that recovery converted.

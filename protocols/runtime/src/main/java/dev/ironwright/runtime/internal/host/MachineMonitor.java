@@ -1,6 +1,7 @@
 package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.machine.Machine;
 import dev.ironwright.runtime.internal.machine.MachineFinder;
 
@@ -73,9 +74,7 @@ public final class MachineMonitor {
     private void sample(boolean checksRoundTrip) {
         long startNanos = System.nanoTime();
         try {
-            isSampling =
-                    Snapshots.callWithLargeStack(
-                            () -> areSamplesUnchanged() && resample(checksRoundTrip));
+            isSampling = LargeStack.call(() -> areSamplesUnchanged() && resample(checksRoundTrip));
         } catch (IOException e) {
             isSampling = false;
             log.accept(
@@ -142,7 +141,7 @@ public final class MachineMonitor {
         }
         try {
             var _ =
-                    Snapshots.callWithLargeStack(() -> {
+                    LargeStack.call(() -> {
                         for (var machine : machines) {
                             machine.verifyRoundTrip();
                         }

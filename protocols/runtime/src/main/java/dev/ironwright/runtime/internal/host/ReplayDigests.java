@@ -2,6 +2,7 @@ package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostName;
+import dev.ironwright.runtime.internal.io.LargeStack;
 
 import java.io.IOException;
 import java.util.Arrays;
@@ -36,7 +37,7 @@ public final class ReplayDigests {
     }
 
     static byte[] encodeHostState(Host host) throws IOException {
-        return Snapshots.callWithLargeStack(host.state()::get);
+        return LargeStack.call(host.state()::get);
     }
 
     /// Adds messages to the output digest. A message to a server may contain a saved state.

@@ -2,6 +2,7 @@ package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.io.Rewriter;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.StoredSchema;
@@ -15,9 +16,7 @@ import java.util.ArrayList;
 record SnapshotConversion(HostSetup setup, StoredSchema.Reading reading) {
 
     byte[] apply(byte[] snapshot) throws IOException {
-        return reading.converter().isEmpty()
-                ? snapshot
-                : Snapshots.callWithLargeStack(() -> convert(snapshot));
+        return reading.converter().isEmpty() ? snapshot : LargeStack.call(() -> convert(snapshot));
     }
 
     private byte[] convert(byte[] bytes) throws IOException {

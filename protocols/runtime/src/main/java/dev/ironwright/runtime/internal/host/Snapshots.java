@@ -1,24 +1,18 @@
 package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.machine.Machine;
 
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Encodes and decodes snapshots, including those of deeply nested states.
 public final class Snapshots {
-
-    /// Enough for the nesting limit of generated codecs. Only the pages in use take memory.
-    private static final long LARGE_STACK_BYTES = 512L << 20;
 
     /// A captured state, which any thread may encode while the host continues.
     public interface Captured {
@@ -74,14 +68,14 @@ public final class Snapshots {
             Supplier<byte[]> stateEncoder, HostSetup setup, List<Machine> machines)
             throws IOException {
         try {
-            var encodedState = callWithLargeStack(stateEncoder::get);
+            var encodedState = LargeStack.call(stateEncoder::get);
             var restoredHost = new DurableHost(setup);
             restoredHost.journalReplayer().snapshot(encodedState);
-            var reencodedState = callWithLargeStack(restoredHost.captureSnapshot()::get);
+            var reencodedState = LargeStack.call(restoredHost.captureSnapshot()::get);
             var copies = restoredHost.machines.current();
             boolean isSameEncoding = Arrays.equals(encodedState, reencodedState);
             var _ =
-                    callWithLargeStack(() -> {
+                    LargeStack.call(() -> {
                         verifyCopies(machines, copies, isSameEncoding);
                         return true;
                     });
@@ -105,31 +99,6 @@ public final class Snapshots {
                 // This confirms the difference, since a set may list its copies in another order.
                 machine.verifyRoundTrip();
             }
-        }
-    }
-
-    /// Runs a codec, and repeats it on a large stack if the current stack overflows.
-    public static <T> T callWithLargeStack(Callable<T> codec) throws IOException {
-        try {
-            var task = new FutureTask<>(codec);
-            task.run();
-            if (task.state() == Future.State.FAILED
-                    && task.exceptionNow() instanceof StackOverflowError) {
-                task = new FutureTask<>(codec);
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("snapshot")
-                        .stackSize(LARGE_STACK_BYTES)
-                        .start(task);
-            }
-            return task.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause
-                    ? cause
-                    : new IOException("the state cannot be saved or restored: " + e.getCause(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while processing a snapshot", e);
         }
     }
 }

@@ -1,8 +1,8 @@
 package dev.ironwright.runtime.internal.session;
 
 import dev.ironwright.runtime.Host;
+import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
-import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.ReplicaView;
 import dev.ironwright.runtime.StepListener;
 import dev.ironwright.runtime.internal.io.ByteReader;
@@ -34,7 +34,9 @@ public final class SessionHost implements Host {
     private static final int REGISTERED_CLIENT = 1;
     private static final int LEGACY_CLIENT = 2;
 
-    private final HostSetup setup;
+    private final HostCode code;
+    private final List<HostName> servers;
+    private final Map<String, String> parameters;
     private final Host innerHost;
     private final Map<HostName, SessionChannel> channelsByClient = new TreeMap<>();
 
@@ -50,27 +52,29 @@ public final class SessionHost implements Host {
     /// The number of messages ever sent to clients. New channels count on from it.
     private long replyCount;
 
-    public SessionHost(HostSetup setup, Host innerHost) {
-        this.setup = setup;
+    public SessionHost(
+            HostCode code, List<HostName> servers, Map<String, String> parameters, Host innerHost) {
+        this.code = code;
+        this.servers = servers;
+        this.parameters = parameters;
         this.innerHost = innerHost;
         collectOutput();
     }
 
-    public static SessionHost restore(HostSetup setup, byte[] snapshotBytes) throws IOException {
+    public static SessionHost restore(
+            HostCode code,
+            HostName self,
+            List<HostName> servers,
+            Map<String, String> parameters,
+            byte[] snapshotBytes)
+            throws IOException {
         boolean hasSessions = hasSessions(snapshotBytes);
         var in =
                 new ByteReader(
                         ByteBuffer.wrap(snapshotBytes).position(hasSessions ? Long.BYTES : 0));
         var wrappedState = hasSessions ? in.readBytes() : snapshotBytes;
-        var restoredHost =
-                new SessionHost(
-                        setup,
-                        setup.code()
-                                .restoreSnapshot(
-                                        setup.self(),
-                                        setup.hosts(),
-                                        setup.parameters(),
-                                        wrappedState));
+        var innerHost = code.restoreSnapshot(self, servers, parameters, wrappedState);
+        var restoredHost = new SessionHost(code, servers, parameters, innerHost);
         if (hasSessions) {
             var sessionTableReader = new ByteReader(ByteBuffer.wrap(in.readBytes()));
             restoredHost.replyCount = sessionTableReader.readVarLong();
@@ -130,7 +134,7 @@ public final class SessionHost implements Host {
 
     @Override
     public Reception receive(HostName source, byte[] message, long nowMillis) {
-        if (setup.hosts().contains(source)) {
+        if (servers.contains(source)) {
             return deliver(source, message, nowMillis);
         }
         return switch (SessionEnvelope.parseHeader(message)) {
@@ -145,7 +149,7 @@ public final class SessionHost implements Host {
     private Reception receiveLegacy(HostName client, byte[] message, long nowMillis) {
         var reception = innerHost.receive(client, message, nowMillis);
         if (reception == Reception.TAKEN
-                && !setup.code().toleratesDuplicates()
+                && !code.toleratesDuplicates()
                 && !registeredClients.contains(client)) {
             legacyClients.add(client);
             var _ = channelTo(client);
@@ -170,7 +174,7 @@ public final class SessionHost implements Host {
         if (payload.length == 0) {
             return Reception.TAKEN;
         }
-        if (setup.code().toleratesDuplicates()) {
+        if (code.toleratesDuplicates()) {
             return deliver(client, payload, nowMillis);
         }
         var frame = SessionFrame.read(payload);
@@ -200,7 +204,7 @@ public final class SessionHost implements Host {
         var channel = channelTo(client);
         if (channel.isNewMessage(frame)) {
             var reception =
-                    setup.code().ordered() && channel.followsGap(frame)
+                    code.ordered() && channel.followsGap(frame)
                             ? Reception.SKIPPED
                             : deliverSequencedMessage(client, frame, nowMillis);
             if (reception != Reception.TAKEN) {
@@ -224,8 +228,7 @@ public final class SessionHost implements Host {
             channelsByClient.remove(client);
             return Reception.TAKEN;
         }
-        var sessionEndMessage =
-                setup.code().session(client, setup.hosts(), setup.parameters()).farewell();
+        var sessionEndMessage = code.session(client, servers, parameters).farewell();
         var reception =
                 sessionEndMessage.isEmpty()
                         ? Reception.TAKEN
@@ -246,8 +249,8 @@ public final class SessionHost implements Host {
     /// than from [#drain], so that replaying the journal assigns the same numbers.
     private void collectOutput() {
         for (var sentMessage : innerHost.drain()) {
-            if (setup.code().toleratesDuplicates()
-                    || setup.hosts().contains(sentMessage.to())
+            if (code.toleratesDuplicates()
+                    || servers.contains(sentMessage.to())
                     || legacyClients.contains(sentMessage.to())) {
                 outgoingMessages.add(sentMessage);
             } else {

@@ -1,0 +1,41 @@
+package dev.ironwright.runtime.internal.io;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+
+/// Runs code that recurses into deeply nested states.
+public final class LargeStack {
+
+    /// Enough for the nesting limit of generated codecs. Only the pages in use take memory.
+    private static final long LARGE_STACK_BYTES = 512L << 20;
+
+    private LargeStack() {}
+
+    /// Runs a codec, and repeats it on a large stack if the current stack overflows.
+    public static <T> T call(Callable<T> codec) throws IOException {
+        try {
+            var task = new FutureTask<>(codec);
+            task.run();
+            if (task.state() == Future.State.FAILED
+                    && task.exceptionNow() instanceof StackOverflowError) {
+                task = new FutureTask<>(codec);
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("snapshot")
+                        .stackSize(LARGE_STACK_BYTES)
+                        .start(task);
+            }
+            return task.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause
+                    ? cause
+                    : new IOException("the state cannot be saved or restored: " + e.getCause(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while processing a snapshot", e);
+        }
+    }
+}
