@@ -172,6 +172,17 @@ class ModelUpgradeTest {
     }
 
     @Test
+    void forcedStartWithoutASchemaRejectsReleasedClients() throws Exception {
+        var old = released(todo());
+        assertTasks(1, old, "Append a");
+        removeProperties("type");
+        Files.createFile(folder.resolve("data/node0/force-recovery"));
+
+        assertFails("is unknown", code(todo(PING)), old, "Count");
+        assertTasks(1, code(todo(PING)), "Count");
+    }
+
+    @Test
     void releasedDirectoryWithTypesAcceptsOnlyAppendedComponents() throws Exception {
         var source = todo(DUPLICATING);
         var old = released(source);

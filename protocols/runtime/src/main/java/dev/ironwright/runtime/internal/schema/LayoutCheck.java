@@ -11,6 +11,10 @@ import java.util.Map;
 /// @param schema the current schema
 record LayoutCheck(Map<String, String> stored, Map<String, String> current, Schema schema) {
 
+    boolean isUnchanged() {
+        return !stored.isEmpty() && stored.equals(current);
+    }
+
     /// @param allowsMissingTypes whether the code is declared to behave like the data's writer
     void requireOnlyAppended(boolean allowsMissingTypes) throws IOException {
         for (var layout : stored.entrySet()) {
@@ -75,6 +79,6 @@ record LayoutCheck(Map<String, String> stored, Map<String, String> current, Sche
                 "the stored data has no schema, and "
                         + reason
                         + ". The data is unchanged. Export the model that wrote it with this"
-                        + " release, start and stop the servers once, and then change the model.");
+                        + " release, run that export on the data once, and then change the model.");
     }
 }

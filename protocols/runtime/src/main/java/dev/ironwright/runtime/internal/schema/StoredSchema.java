@@ -127,8 +127,15 @@ public final class StoredSchema {
             return byName(isForced);
         }
         var asStored = new Reading(Optional.empty(), List.of(), true, true, clients(current));
+        var layouts = new TreeMap<>(properties);
+        layouts.keySet().removeIf(key -> !key.startsWith(TypeLayouts.TYPE_KEY_PREFIX));
+        var check = new LayoutCheck(layouts, TypeLayouts.of(hostClass), current);
         if (isForced) {
-            return asStored;
+            // The operator vouches for the data, but may overlook a request that has moved.
+            boolean knowsClients = writer != Writer.OTHER || check.isUnchanged();
+            return knowsClients
+                    ? asStored
+                    : new Reading(Optional.empty(), List.of(), true, true, "");
         }
         if (writer == Writer.OTHER && !stored.isEmpty()) {
             throw new IOException(
@@ -136,9 +143,6 @@ public final class StoredSchema {
                         + " types in the model instead of in the project, and export it with this"
                         + " release.");
         }
-        var layouts = new TreeMap<>(properties);
-        layouts.keySet().removeIf(key -> !key.startsWith(TypeLayouts.TYPE_KEY_PREFIX));
-        var check = new LayoutCheck(layouts, TypeLayouts.of(hostClass), current);
         check.requireOnlyAppended(writer == Writer.SAME);
         if (writer == Writer.SAME || current.isEmpty()) {
             return asStored;
@@ -168,7 +172,8 @@ public final class StoredSchema {
                                 isForced
                                         ? "A forced start accepts new names only if nothing is"
                                                 + " added, removed or moved."
-                                        : "Correct the model, or use the previous code."));
+                                        : "Correct the model, or use the previous code. To rename"
+                                                + " something, see \"Schemas\" in the manual."));
     }
 
     /// Assumes the writer's schema. The conversion then checks that it accounts for every byte.
