@@ -31,9 +31,9 @@ public record ParsedFile(
         SourceFile file, CompilationUnit compilationUnit, List<Problem> parseProblems) {
 
     /// The latest version of each file, because an edit or variant leaves most of them unchanged.
-    /// The trees are never modified.
+    /// The trees are never modified. A model with more files than fit would evict its own.
     private static final Cache<String, ParsedFile> PARSE_CACHE =
-            CacheBuilder.newBuilder().maximumSize(64).softValues().build();
+            CacheBuilder.newBuilder().maximumSize(256).softValues().build();
 
     public static ParsedFile of(SourceFile file) {
         var cachedFile = PARSE_CACHE.getIfPresent(file.name());
