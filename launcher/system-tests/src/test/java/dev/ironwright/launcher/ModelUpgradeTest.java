@@ -286,9 +286,8 @@ class ModelUpgradeTest {
                         edited(
                                 todo(PING),
                                 "record Task(",
-                                "sealed interface Reply extends Message {}\n"
-                                        + "record Refused(long id) implements Reply {}\n"
-                                        + "record Task(",
+                                "sealed interface Reply extends Message {} record Refused(long id)"
+                                        + " implements Reply {} record Task(",
                                 "tasks) implements Message",
                                 "tasks) implements Reply",
                                 "Size.class",

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 class RandomModelChangesTest {
 
     /// The value is stored in the state, an inbox, a deferred packet and a queue to a peer.
+    @SuppressWarnings("InlineFormatString")
     private static final String MODEL =
             """
             import dev.ironwright.protocols.*;

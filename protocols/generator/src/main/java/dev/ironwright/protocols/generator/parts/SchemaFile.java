@@ -16,41 +16,41 @@ public record SchemaFile(String text) {
     private static final int LINE_LENGTH = 84;
     private static final Pattern LITERAL = Pattern.compile("\"([^\"]*)\"");
 
-    private static final String TEMPLATE =
-            """
-            package %s.runtime;
-
-            import %1$s.%s;
-
-            /// Describes the encoding, so that servers can convert stored data and check their clients.
-            /// The runtime finds this class by its name. Change the model instead of editing it.
-            public final class %s {
-
-                public static final Class<?> CODEC = %2$s.class;
-
-                public static final String[] CURRENT = {%s};
-
-                /// The schema of the first export to this folder, if it is needed for data or clients
-                /// that do not name theirs.
-                public static final String[] FIRST = {};
-
-                /// If servers reject the data of an earlier export, its schema. The next export is
-                /// compared with it again.
-                static final String[] INCOMPATIBLE = {};
-
-                private %3$s() {}
-            }
-            """;
-
     static SchemaFile of(ProjectLayout layout, Schema schema) {
         return new SchemaFile(
-                TEMPLATE.formatted(
-                        layout.basePackage(),
-                        CodecFile.className(layout),
-                        ExportedSchema.CLASS_NAME,
-                        literals(schema)));
+                """
+                package %s.runtime;
+
+                import %1$s.%s;
+
+                /// Describes the encoding, so that servers can convert stored data and check their clients.
+                /// The runtime finds this class by its name. Change the model instead of editing it.
+                public final class %s {
+
+                    public static final Class<?> CODEC = %2$s.class;
+
+                    public static final String[] CURRENT = {%s};
+
+                    /// The schema of the first export to this folder, if it is needed for data or clients
+                    /// that do not name theirs.
+                    public static final String[] FIRST = {};
+
+                    /// If servers reject the data of an earlier export, its schema. The next export is
+                    /// compared with it again.
+                    static final String[] INCOMPATIBLE = {};
+
+                    private %3$s() {}
+                }
+                """
+                        .formatted(
+                                layout.basePackage(),
+                                CodecFile.className(layout),
+                                ExportedSchema.CLASS_NAME,
+                                literals(schema)));
     }
 
+    /// Returns the schema of the codec.
+    ///
     /// @throws IllegalArgumentException if the text was not generated
     public Schema current() {
         return read("CURRENT");

@@ -7,6 +7,8 @@ import java.util.List;
 /// Replaces an encoded value. It must not modify its argument.
 public interface Rewriter {
 
+    /// Returns the replacement.
+    ///
     /// @throws IOException if the value has no replacement
     byte[] apply(byte[] value) throws IOException;
 

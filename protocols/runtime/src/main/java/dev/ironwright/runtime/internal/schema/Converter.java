@@ -45,6 +45,8 @@ public final class Converter {
         this.to = to;
     }
 
+    /// Converts a message.
+    ///
     /// @throws IOException if the bytes do not match the old schema
     public byte[] message(byte[] message) throws IOException {
         return convert(rule(Schema.MESSAGES), message);

@@ -19,6 +19,8 @@ public record MessageSignatures(List<Signature> all) {
     private static final Pattern SIGNATURE =
             Pattern.compile("(1?\\d?\\d|2[0-4]\\d|25[0-5]):(request|reply):([^:]+):(\\w+)");
 
+    /// One message.
+    ///
     /// @param isReply whether the client reads the message; a conversation may also send it
     public record Signature(int tag, boolean isReply, String name, String digest) {}
 

@@ -21,6 +21,8 @@ public final class ClientTranslation {
         public static final Versions NONE =
                 new Versions(MessageSignatures.NONE, MessageSignatures.NONE);
 
+        /// Returns the versions of a server's export.
+        ///
         /// @param stored the signatures that the data directory assumes
         public static Versions of(ExportedSchema schema, Optional<String> stored) {
             return new Versions(
