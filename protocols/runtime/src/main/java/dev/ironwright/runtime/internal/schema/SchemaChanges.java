@@ -3,6 +3,7 @@ package dev.ironwright.runtime.internal.schema;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /// The differences between two versions of a schema. Types and members are matched by name.
@@ -22,7 +23,8 @@ public final class SchemaChanges {
         this.to = to;
         for (var key : from.entries().keySet()) {
             var name = Schema.nameOf(key);
-            if (List.of(Schema.REQUESTS, Schema.REPLIES, Schema.CODE).contains(key)) {
+            boolean isSame = Objects.equals(from.entries().get(key), to.entries().get(key));
+            if (isSame || List.of(Schema.REQUESTS, Schema.REPLIES, Schema.CODE).contains(key)) {
                 continue;
             }
             if (to.has(key)) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Decides how the data of a directory or backup is read, from the types in its properties.
 public final class StoredSchema {
@@ -15,6 +16,16 @@ public final class StoredSchema {
     public static final String CLIENTS_KEY = "upgrade clients";
 
     private static final String KEY_PREFIX = "schema ";
+
+    /// The properties of each host class, because a simulation restarts its hosts very often.
+    private static final ClassValue<Map<ExportedSchema, Map<String, String>>> PROPERTIES =
+            new ClassValue<>() {
+                @Override
+                protected Map<ExportedSchema, Map<String, String>> computeValue(
+                        Class<?> hostClass) {
+                    return new ConcurrentHashMap<>();
+                }
+            };
 
     /// How the code that wrote the data relates to the code that reads it.
     public enum Writer {
@@ -75,6 +86,12 @@ public final class StoredSchema {
 
     /// Returns the properties that describe the types of a host in a new directory.
     public static Map<String, String> propertiesOf(ExportedSchema exported, Class<?> hostClass) {
+        return PROPERTIES
+                .get(hostClass)
+                .computeIfAbsent(exported, _ -> Map.copyOf(describe(exported, hostClass)));
+    }
+
+    private static Map<String, String> describe(ExportedSchema exported, Class<?> hostClass) {
         var layouts = TypeLayouts.of(hostClass);
         if (exported.current().isEmpty()) {
             return layouts;
