@@ -4,7 +4,10 @@ import com.google.common.base.Splitter;
 
 import dev.ironwright.protocols.generator.parts.ServerDefaultsText;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +27,19 @@ record ReleasedExports(Map<String, String> textsByDigest) {
     private static final Pattern MODEL_NAME =
             Pattern.compile("String protocol\\(\\) \\{\\s*return \".*\";");
 
-    static ReleasedExports read() throws IOException {
+    /// The archive has several megabytes, so it is kept only while memory allows.
+    private static SoftReference<@Nullable ReleasedExports> cached = new SoftReference<>(null);
+
+    static synchronized ReleasedExports read() throws IOException {
+        var exports = cached.get();
+        if (exports == null) {
+            exports = readArchive();
+            cached = new SoftReference<>(exports);
+        }
+        return exports;
+    }
+
+    private static ReleasedExports readArchive() throws IOException {
         var textsByDigest = new HashMap<String, String>();
         var archive = ReleasedExports.class.getResourceAsStream(ARCHIVE);
         if (archive != null) {
