@@ -104,6 +104,7 @@
     <quick.jvm>-XX:TieredStopAtLevel=1</quick.jvm>
     <!-- Modules are built in parallel, so no core is free for a parallel collector. -->
     <tests.collector>-XX:+UseSerialGC</tests.collector>
+    <tests.pages />
     <!-- The JVM for programs that the build runs. -->
     <java.command>${java.home}/bin/java</java.command>
     <lint.warnings>true</lint.warnings>
@@ -415,7 +416,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${quick.jvm} ${tests.collector} -XX:ReservedCodeCacheSize=240m ${tests.jvm}</argLine>
+            <argLine>${quick.jvm} ${tests.collector} ${tests.pages} -XX:InitialRAMPercentage=4 -XX:ReservedCodeCacheSize=240m ${tests.jvm}</argLine>
             <!-- The longest tests sort last; starting them first balances the cores. -->
             <runOrder>reversealphabetical</runOrder>
             <forkCount>${tests.forks}</forkCount>
@@ -610,6 +611,25 @@
       <properties>
         <tests.included>integration</tests.included>
         <tests.excluded>long,stress</tests.excluded>
+        <!-- These JVMs run for minutes. They use the optimizing compiler, with the budget of .mvn/java.options. -->
+        <quick.jvm>
+          -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=8000
+          -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=1800
+          -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=400000
+          -XX:InlineSmallCode=500 -XX:FreqInlineSize=80 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5
+          -XX:-UseSuperWord -XX:-LoopUnswitching -XX:-PartialPeelLoop
+        </quick.jvm>
+      </properties>
+    </profile>
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage</exists>
+        </file>
+      </activation>
+      <properties>
+        <tests.pages>-XX:+UseTransparentHugePages</tests.pages>
       </properties>
     </profile>
     <profile>
