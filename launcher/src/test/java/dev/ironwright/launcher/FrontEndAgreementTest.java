@@ -20,6 +20,7 @@ import dev.ironwright.workbench.run.BannerViewModel;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.run.RunViewModel;
 import dev.ironwright.workbench.sampling.BackgroundAnalyses;
+import dev.ironwright.workbench.sampling.ExportedProofs;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Threads;
 
@@ -132,7 +133,7 @@ class FrontEndAgreementTest {
         samples.codeExport()
                 .start(
                         subject(modelName),
-                        ClaimEvidence.NONE,
+                        new ExportedProofs(ClaimEvidence.NONE, List.of()),
                         new CodeGeneration.OutputOptions(window, false, false, ""));
         assertAgrees(
                 samples.codeGeneration().reportLinesProperty().get(),

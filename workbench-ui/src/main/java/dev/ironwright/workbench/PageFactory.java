@@ -6,6 +6,7 @@ import dev.ironwright.invariants.report.diagram.ExportableContent;
 import dev.ironwright.workbench.bounds.BoundsView;
 import dev.ironwright.workbench.claims.ClaimsPage;
 import dev.ironwright.workbench.cluster.ClusterView;
+import dev.ironwright.workbench.cluster.ImplementationPage;
 import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.controls.OutdatedStyle;
 import dev.ironwright.workbench.controls.Panes;
@@ -14,6 +15,7 @@ import dev.ironwright.workbench.explore.ExploreView;
 import dev.ironwright.workbench.picture.DiagramViews;
 import dev.ironwright.workbench.results.CounterexamplesView;
 import dev.ironwright.workbench.run.SearchView;
+import dev.ironwright.workbench.sampling.CodeExportView;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.SourceView;
@@ -32,7 +34,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /// Creates the pages of the main window, and connects them to its commands.
@@ -81,18 +82,17 @@ record PageFactory(
 
     SearchView createSearchPage() {
         var tabs =
-                SearchTabs.createAnalysisTabs(
-                        viewModel, commands, sourceView, choosers, this::saveDrawing);
+                SearchTabs.createAnalysisTabs(viewModel, commands, sourceView, this::saveDrawing);
         var page = new SearchView(viewModel.searchRun(), appearance.palette(), tabs);
-        var analyses = viewModel.analyses();
-        for (var analysis : List.of(analyses.mutationTesting(), analyses.codeGeneration())) {
-            analysis.isBusy()
-                    .subscribe(isBusy -> {
-                        if (isBusy) {
-                            page.collapseChart();
-                        }
-                    });
-        }
+        viewModel
+                .analyses()
+                .mutationTesting()
+                .isBusy()
+                .subscribe(isBusy -> {
+                    if (isBusy) {
+                        page.collapseChart();
+                    }
+                });
         return page;
     }
 
@@ -100,10 +100,13 @@ record PageFactory(
         return new ClaimsPageFactory(viewModel, commands, sourceView, choosers).create();
     }
 
-    Node createClusterPage() {
+    Node createImplementationPage() {
+        var exportButton = commands.modelCommands().generateCode().createButton();
+        exportButton.setId("generate");
+        exportButton.getStyleClass().add(Styles.ACCENT);
         var startButton = commands.runCommands().startCluster().createButton();
         startButton.setId("start-cluster");
-        startButton.getStyleClass().add(Styles.ACCENT);
+
         var followLogsButton = commands.runCommands().followLogs().createButton();
         followLogsButton.setId("follow-logs");
         var stopButton = commands.runCommands().stopCluster().createButton();
@@ -113,15 +116,29 @@ record PageFactory(
                         viewModel.cluster(),
                         appearance.palette(),
                         commands.navigationCommands().exploreFromHere(),
-                        viewModel::openTrace,
-                        startButton,
-                        followLogsButton,
-                        stopButton);
+                        viewModel::openTrace);
         VBox.setVgrow(cluster, Priority.ALWAYS);
         var isOutdated = viewModel.clusterOutdatedProperty();
         OutdatedStyle.bind(cluster, isOutdated);
-        return new VBox(
-                OutdatedStyle.note("This run predates your last changes.", isOutdated), cluster);
+        var clusterSection =
+                new VBox(
+                        OutdatedStyle.note("This run predates your last changes.", isOutdated),
+                        cluster);
+        var export = viewModel.analyses().codeExport();
+        var actions =
+                new CodeExportView.Actions(
+                        viewModel::openTrace,
+                        choosers::showFolder,
+                        viewModel.runActions()::generateKeepingEdits);
+        return new ImplementationPage(
+                new CodeExportView(export, actions),
+                export.analysis().isBusy(),
+                clusterSection,
+                viewModel.cluster(),
+                exportButton,
+                startButton,
+                followLogsButton,
+                stopButton);
     }
 
     CoursePanes createCoursePanes() {

@@ -4,8 +4,6 @@ import dev.ironwright.invariants.report.diagram.ExportableContent;
 import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.machine.StateMachineView;
 import dev.ironwright.workbench.sampling.AnalysisTabs;
-import dev.ironwright.workbench.sampling.CodeExportView;
-import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.SourceView;
 import dev.ironwright.workbench.state.Page;
@@ -23,7 +21,6 @@ final class SearchTabs {
             WorkbenchViewModel workbench,
             WorkbenchCommands commands,
             SourceView sourceView,
-            FileChoosers choosers,
             Consumer<ExportableContent<?>> drawingSaver) {
         var analyses = workbench.analyses();
         return new Tab[] {
@@ -43,14 +40,7 @@ final class SearchTabs {
                     location -> {
                         workbench.pageProperty().set(Page.MODEL);
                         sourceView.jumpTo(location.file(), location.line(), 1);
-                    }),
-            AnalysisTabs.createGenerationTab(
-                    analyses.codeExport(),
-                    commands.modelCommands().generateCode(),
-                    new CodeExportView.Actions(
-                            workbench::openTrace,
-                            choosers::showFolder,
-                            workbench.runActions()::generateKeepingEdits))
+                    })
         };
     }
 

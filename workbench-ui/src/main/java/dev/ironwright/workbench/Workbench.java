@@ -313,7 +313,7 @@ public final class Workbench implements ViewCommands.WindowActions {
         var explorePage = Suppliers.memoize(pageFactory::createExplorePage);
         var searchPage = Suppliers.memoize(pageFactory::createSearchPage);
         var claimsPage = Suppliers.memoize(pageFactory::createClaimsPage);
-        var clusterPage = Suppliers.memoize(pageFactory::createClusterPage);
+        var implementationPage = Suppliers.memoize(pageFactory::createImplementationPage);
         var coursePanes = pageFactory.createCoursePanes();
         var startPage = createStartPage(coursePanes.createLessonList());
         var modelPage = coursePanes.addLabPane(pageFactory.createModelPage(), this::hideLibrary);
@@ -330,7 +330,7 @@ public final class Workbench implements ViewCommands.WindowActions {
                                 case TRACE -> traceViewSupplier.get();
                                 case EXPLORE -> explorePage.get();
                                 case CLAIMS -> claimsPage.get();
-                                case CLUSTER -> clusterPage.get();
+                                case CLUSTER -> implementationPage.get();
                             });
                     autoHideLibrary(currentPage);
                     switch (currentPage) {
@@ -346,18 +346,23 @@ public final class Workbench implements ViewCommands.WindowActions {
                     }
                 });
         VBox.setVgrow(pageStack, Priority.ALWAYS);
-        var banner = new WorkbenchBanner(viewModel, sourceView).createView();
-        // Explore and Cluster have their own status areas, and the start page needs none.
+        var banner =
+                new WorkbenchBanner(viewModel, sourceView)
+                        .createView(commands.modelCommands().generateCode());
+        var exportBanner = viewModel.analyses().codeExport().bannerProperty();
+        // Explore and a cluster have their own status areas, and the start page needs none.
         Runnable updateBannerVisibility =
                 () -> {
                     var page = viewModel.pageProperty().get();
                     var pageHasOwnStatus =
-                            page == Page.START || page == Page.EXPLORE || page == Page.CLUSTER;
+                            page == Page.START
+                                    || page == Page.EXPLORE
+                                    || (page == Page.CLUSTER && exportBanner.get().isEmpty());
                     Panes.setShown(banner, !pageHasOwnStatus && !isPresenting.get());
                 };
         viewModel.pageProperty().subscribe(updateBannerVisibility);
         isPresenting.subscribe(updateBannerVisibility);
-        updateBannerVisibility.run();
+        exportBanner.subscribe(_ -> updateBannerVisibility.run());
         var centerPane = new VBox(banner, pageStack);
         centerPane.getStyleClass().add("middle");
         return centerPane;

@@ -2,8 +2,11 @@ package dev.ironwright.workbench;
 
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.workbench.claims.ProofResult;
 import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.run.BannerView;
 import dev.ironwright.workbench.run.BannerViewModel;
@@ -25,7 +28,7 @@ import java.util.Optional;
 /// Builds the verdict banner, with links to the trace and to the source of an error or claim.
 record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
 
-    BannerView createView() {
+    BannerView createView(Command export) {
         var bannerModel =
                 new BannerViewModel(
                         workbench.searchRun(),
@@ -44,7 +47,12 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                                                 claim -> showClaimInSource(claim.claimName()),
                                                 this::showErrorInSource));
         sourceLink.setId("banner-source");
-        var bannerView = new BannerView(bannerModel, sourceLink, createTraceLink());
+        var bannerView =
+                new BannerView(
+                        bannerModel,
+                        sourceLink,
+                        createTraceLink(),
+                        createExportLink(export, bannerModel));
         Runnable updateViolation =
                 () -> {
                     var claim = violatedClaim();
@@ -82,6 +90,38 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                 ? "The model has %s: see the problems below the source."
                         .formatted(TextFormat.formatCount(errorCount, "error"))
                 : reason;
+    }
+
+    private Button createExportLink(Command export, BannerViewModel bannerModel) {
+        var link =
+                Buttons.linkButton(
+                        "Export the implementation",
+                        () -> {
+                            workbench.pageProperty().set(Page.CLUSTER);
+                            export.run();
+                        });
+        link.setId("banner-export");
+        Runnable update =
+                () -> Panes.setShown(link, reportsSuccess(bannerModel.banner().get().severity()));
+        bannerModel.banner().subscribe(_ -> update.run());
+        workbench.pageProperty().subscribe(_ -> update.run());
+        return link;
+    }
+
+    /// A proof with caveats counts, because the export records them.
+    private boolean reportsSuccess(Severity severity) {
+        boolean isProved =
+                workbench
+                        .claims()
+                        .proof()
+                        .currentResult()
+                        .filter(ProofResult::isProved)
+                        .isPresent();
+        return switch (workbench.pageProperty().get()) {
+            case MODEL, SEARCH -> severity == Severity.GOOD;
+            case CLAIMS -> severity == Severity.GOOD || (severity == Severity.CAUTION && isProved);
+            case START, TRACE, EXPLORE, CLUSTER -> false;
+        };
     }
 
     private Button createTraceLink() {

@@ -4,8 +4,8 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.workbench.platform.DefaultFolders;
 import dev.ironwright.workbench.run.ConfiguredModel;
-import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.sampling.BackgroundAnalyses;
+import dev.ironwright.workbench.sampling.ExportedProofs;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.state.RunReadiness;
 import dev.ironwright.workbench.state.WindowState;
@@ -88,16 +88,18 @@ public final class RunActions {
 
     /// Generates the implementation into a subfolder of `parentFolder`.
     public void generateCode(Path parentFolder) {
-        runIfReady(subject ->
-                startExport(
-                        subject,
-                        DefaultFolders.generatedCodeFolder(parentFolder, subject.name()),
-                        false));
+        searchIfReady(
+                Page.CLUSTER,
+                subject ->
+                        startExport(
+                                subject,
+                                DefaultFolders.generatedCodeFolder(parentFolder, subject.name()),
+                                false));
     }
 
     /// Generates the implementation again, keeping manual edits that agree with the model.
     public void generateKeepingEdits(Path outputFolder) {
-        runIfReady(subject -> startExport(subject, outputFolder, true));
+        searchIfReady(Page.CLUSTER, subject -> startExport(subject, outputFolder, true));
     }
 
     private void startExport(ConfiguredModel subject, Path outputFolder, boolean keepsEdits) {
@@ -105,31 +107,16 @@ public final class RunActions {
         if (keepsEdits) {
             flags.put("--keep", "");
         }
-        // The statistics and trace of an outdated search would seem to belong to the export.
-        var searchRun = workbench.searchRun();
-        var state = searchRun.stateProperty().get();
-        boolean hasCurrentResult =
-                (state instanceof RunState.Finished || state instanceof RunState.Restored)
-                        && !searchRun.resultOutdatedProperty().get();
-        if (!hasCurrentResult && !searchRun.isRunning().get()) {
-            searchRun.clearResult();
-            workbench.searchResults().clear();
-            workbench.trace().clear();
-        }
-        workbench.claims().showClaims(subject.loadedModel());
-        var evidence = workbench.claims().evidenceProperty().get();
-        if (!evidence.proofs().isEmpty()) {
-            boolean provesLiveness =
-                    evidence.proofs().values().stream()
-                            .anyMatch(it -> !it.report().findings().livenessProofs().isEmpty());
-            flags.put(provesLiveness ? "--liveness" : "--prove", "");
-        }
+        var claims = workbench.claims();
+        claims.showClaims(subject.loadedModel());
+        var proofs = new ExportedProofs(claims.evidenceProperty().get(), claims.restoredProofs());
+        proofs.commandLineOption().ifPresent(it -> flags.put(it, ""));
         var commandLine =
                 workbench.form().modelCommand("generate", subject.modelNameOrPath(), flags);
         analyses.codeExport()
                 .start(
                         subject,
-                        evidence,
+                        proofs,
                         new CodeGeneration.OutputOptions(
                                 outputFolder, keepsEdits, false, commandLine));
     }
@@ -240,14 +227,19 @@ public final class RunActions {
     }
 
     private void runIfReady(Consumer<ConfiguredModel> callback) {
-        runIfReady(Page.SEARCH, callback);
+        searchIfReady(Page.SEARCH, callback);
+    }
+
+    /// Starts an operation that includes a search, which would spoil a bug hunt.
+    private void searchIfReady(Page page, Consumer<ConfiguredModel> callback) {
+        if (workbench.explore().bugHuntModeProperty().get()) {
+            workbench.notices().showInformation(RunReadiness.BUG_HUNT_MESSAGE);
+        } else {
+            runIfReady(page, callback);
+        }
     }
 
     private void runIfReady(Page page, Consumer<ConfiguredModel> callback) {
-        if (page == Page.SEARCH && workbench.explore().bugHuntModeProperty().get()) {
-            workbench.notices().showInformation(RunReadiness.BUG_HUNT_MESSAGE);
-            return;
-        }
         if (!workbench.notReadyReason().isEmpty()) {
             workbench.notices().showInformation(workbench.notReadyReason());
             return;

@@ -6,11 +6,14 @@ import com.google.common.collect.Sets;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimStatus;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.protocols.Values;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -32,6 +35,7 @@ final class ClaimResults {
     /// The complete proofs of the loaded model, which refer to its classes and are not stored.
     private Map<String, ClaimEvidence.Proof> loadedProofs = Map.of();
 
+    private List<RepeatableProof> repeatableProofs = List.of();
     private String searchedVersion = "";
 
     record Result(ClaimStatus status, ResultInputs inputs) {}
@@ -50,7 +54,8 @@ final class ClaimResults {
             Map<String, Result> searches,
             Map<String, Result> proofs,
             Map<String, Failures> failuresByVersion,
-            Map<String, ClaimStatus> lastStatuses) {}
+            Map<String, ClaimStatus> lastStatuses,
+            List<RepeatableProof> repeatableProofs) {}
 
     void addSearch(String claimName, ClaimStatus status, ResultInputs inputs) {
         searches.put(claimName, new Result(status, inputs));
@@ -60,12 +65,29 @@ final class ClaimResults {
     }
 
     /// Records the claims that an attempt proved.
-    void addProofs(ClaimEvidence attempt, ResultInputs inputs) {
+    void addProofs(ProofTask task, ProofTask.Output output) {
+        var attempt = output.addEvidence().apply(ClaimEvidence.NONE);
+        repeatableProofs =
+                Values.append(
+                        restrict(repeatableProofs, it -> !attempt.proofs().containsKey(it)),
+                        RepeatableProof.of(task, output));
         for (var name : attempt.proofs().keySet()) {
             var status = attempt.statusOf(name, ClaimStatus.UNCHECKED);
-            proofs.put(name, new Result(status, inputs));
+            proofs.put(name, new Result(status, task.inputs()));
             lastStatuses.put(name, status);
         }
+    }
+
+    /// Returns the current proofs that [#evidenceFor] lacks, after a restart or an undone edit.
+    List<RepeatableProof> restoredProofs(ResultInputs inputs) {
+        return restrict(
+                repeatableProofs,
+                it -> !loadedProofs.containsKey(it) && currentIn(proofs, it, inputs).isPresent());
+    }
+
+    private static List<RepeatableProof> restrict(
+            List<RepeatableProof> all, Predicate<String> condition) {
+        return all.stream().flatMap(it -> it.restrictedTo(condition).stream()).toList();
     }
 
     /// @param isLoaded whether the evidence comes from the version that is loaded now
@@ -153,11 +175,16 @@ final class ClaimResults {
                 Map.copyOf(searches),
                 Map.copyOf(proofs),
                 Map.copyOf(failuresByVersion),
-                Map.copyOf(lastStatuses));
+                Map.copyOf(lastStatuses),
+                repeatableProofs);
     }
 
     /// Adds stored results. Those of this session take precedence, but hide no failure.
     void restore(Snapshot snapshot) {
+        repeatableProofs =
+                Values.concat(
+                        restrict(snapshot.repeatableProofs, it -> !proofs.containsKey(it)),
+                        repeatableProofs);
         snapshot.searches.forEach(searches::putIfAbsent);
         snapshot.proofs.forEach(proofs::putIfAbsent);
         snapshot.lastStatuses.forEach(lastStatuses::putIfAbsent);

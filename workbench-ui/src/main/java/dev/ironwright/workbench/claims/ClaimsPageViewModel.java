@@ -149,6 +149,11 @@ public final class ClaimsPageViewModel {
         return claimEvidence.getReadOnlyProperty();
     }
 
+    /// Returns the current proofs that are missing from the evidence.
+    public List<RepeatableProof> restoredProofs() {
+        return results.restoredProofs(inputs.get());
+    }
+
     /// The trace of the selected claim's failure, or else of the proof; never an outdated one.
     public ObservableValue<Optional<DisplayedTrace>> currentTraceProperty() {
         return currentTrace;
@@ -217,7 +222,7 @@ public final class ClaimsPageViewModel {
     }
 
     private void onProofDone(ProofTask task, ProofTask.Output output) {
-        results.addProofs(output.addEvidence().apply(ClaimEvidence.NONE), task.inputs());
+        results.addProofs(task, output);
         results.addEvidence(
                 task.inputs().version(),
                 isCurrentVersion(task.subject().loadedModel()),

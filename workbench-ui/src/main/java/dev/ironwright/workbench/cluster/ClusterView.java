@@ -12,7 +12,6 @@ import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
 import javafx.scene.control.SplitPane;
@@ -26,7 +25,7 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.function.Consumer;
 
-/// The Cluster page, which shows the model's generated servers, their clients and their steps.
+/// Shows the model's generated servers, their clients and their steps.
 public final class ClusterView extends StackPane {
 
     private static final Duration POLL_INTERVAL = Duration.millis(500);
@@ -35,13 +34,11 @@ public final class ClusterView extends StackPane {
 
     /// @param exploreCommand starts a manual exploration at the selected step
     /// @param openTrace opens a trace
-    /// @param buttons the buttons in the page's header
     public ClusterView(
             ClusterViewModel model,
             ObservableValue<Palette> palette,
             Command exploreCommand,
-            Consumer<DisplayedTrace> openTrace,
-            Button... buttons) {
+            Consumer<DisplayedTrace> openTrace) {
         this.model = model;
         getStyleClass().add("cluster-page");
         var placeholder =
@@ -58,13 +55,8 @@ public final class ClusterView extends StackPane {
         var splitPane = new SplitPane(serversPane, stepsPane);
         var body = new StackPane(splitPane, placeholder);
         VBox.setVgrow(body, Priority.ALWAYS);
-        getChildren()
-                .add(
-                        new VBox(
-                                createHeader(buttons),
-                                createProgressRow(),
-                                createErrorLabel(),
-                                body));
+        getChildren().add(new VBox(createProgressRow(), createErrorLabel(), body));
+
         // Externally started servers cannot be controlled.
         model.serversProperty()
                 .subscribe(currentServers -> {
@@ -94,19 +86,6 @@ public final class ClusterView extends StackPane {
         visibleProperty().subscribe(updatePolling);
         model.phaseProperty().subscribe(updatePolling);
         updatePolling.run();
-    }
-
-    private HBox createHeader(Button... buttons) {
-        var titleLabel = Panes.headingLabel("Cluster");
-        model.modelNameProperty()
-                .subscribe(modelName ->
-                        titleLabel.setText(
-                                modelName.isEmpty() ? "Cluster" : "Cluster of " + modelName));
-        var header = new HBox(titleLabel, Panes.spacer());
-        header.getChildren().addAll(buttons);
-        header.setAlignment(Pos.CENTER_LEFT);
-        header.getStyleClass().add("pane-head");
-        return header;
     }
 
     private HBox createProgressRow() {

@@ -1,4 +1,4 @@
-/// The Cluster page, which runs a model's generated servers and checks their steps against it.
+/// The Implementation page, and its cluster, whose steps are checked against the model.
 @NullMarked
 package dev.ironwright.workbench.cluster;
 

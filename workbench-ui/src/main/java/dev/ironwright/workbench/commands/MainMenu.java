@@ -42,7 +42,10 @@ public final class MainMenu extends MenuBar {
                                 runCommands.startSearch(),
                                 runCommands.pauseSearch(),
                                 runCommands.stopSearch()),
-                        List.of(runCommands.checkSelectedClaim(), runCommands.checkAllClaims()),
+                        List.of(
+                                runCommands.checkSelectedClaim(),
+                                runCommands.checkAllClaims(),
+                                modelCommands.prove()),
                         List.of(modelCommands.gradeLab()),
                         List.of(
                                 runCommands.estimateSize(),

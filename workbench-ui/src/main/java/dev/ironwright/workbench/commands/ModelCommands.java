@@ -1,8 +1,10 @@
 package dev.ironwright.workbench.commands;
 
+import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
+import dev.ironwright.workbench.state.Page;
 
 import javafx.beans.binding.Bindings;
 
@@ -10,11 +12,12 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.util.List;
 
-/// Commands for manual bug hunts, mutation testing, code generation, trace reduction, grading and
-/// help.
+/// Commands for manual bug hunts, mutation testing, proofs, code generation, trace reduction,
+/// grading and help.
 public record ModelCommands(
         Command toggleBugHunt,
         Command runMutationTesting,
+        Command prove,
         Command generateCode,
         Command reduceTrace,
         Command gradeLab,
@@ -37,7 +40,19 @@ public record ModelCommands(
                         workbench.analyses().mutationTesting().isBusy().not(),
                         workbench.runActions()::runMutationTesting),
                 new Command(
-                        "Generate the implementation…",
+                        "Prove",
+                        Feather.AWARD,
+                        List.of("Shortcut+F7"),
+                        workbench
+                                .claimActions()
+                                .canCheck()
+                                .and(workbench.claims().proof().isBusy().not()),
+                        () -> {
+                            workbench.pageProperty().set(Page.CLAIMS);
+                            workbench.claimActions().startProof(ProofMethod.PROVE);
+                        }),
+                new Command(
+                        "Export the implementation…",
                         Feather.PACKAGE,
                         List.of("Shift+F9"),
                         workbench.analyses().codeGeneration().isBusy().not(),

@@ -31,7 +31,7 @@ public final class Toolbar extends HBox {
     private static final PseudoClass COMPACT_PSEUDO_CLASS = PseudoClass.getPseudoClass("compact");
 
     /// Below this width, the page icons and the theme button are omitted.
-    private static final double MIN_FULL_LAYOUT_WIDTH = 1200;
+    private static final double MIN_FULL_LAYOUT_WIDTH = 1260;
 
     private final WorkbenchViewModel workbench;
     private final WorkbenchCommands commands;
@@ -131,7 +131,7 @@ public final class Toolbar extends HBox {
         var button = new ToggleButton(command.name(), Icons.of(command.icon()));
         button.setToggleGroup(toggleGroup);
         button.getStyleClass().addAll(pillStyleClass, "page-button");
-        button.setId("page-" + command.name().toLowerCase(Locale.ROOT));
+        button.setId("page-" + page.name().toLowerCase(Locale.ROOT));
         button.setMinWidth(USE_PREF_SIZE);
         Buttons.setHelpText(button, command.name() + " (" + command.shortcuts().getFirst() + ")");
         button.setOnAction(_ -> {

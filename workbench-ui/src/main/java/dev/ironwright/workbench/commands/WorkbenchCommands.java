@@ -230,7 +230,12 @@ public record WorkbenchCommands(
                     pageCommand(workbench, "Explore", Feather.COMPASS, "Shortcut+4", Page.EXPLORE),
                     pageCommand(
                             workbench, "Claims", Feather.CHECK_SQUARE, "Shortcut+5", Page.CLAIMS),
-                    pageCommand(workbench, "Cluster", Feather.SERVER, "Shortcut+6", Page.CLUSTER));
+                    pageCommand(
+                            workbench,
+                            "Implementation",
+                            Feather.SERVER,
+                            "Shortcut+6",
+                            Page.CLUSTER));
         }
 
         private static Command pageCommand(

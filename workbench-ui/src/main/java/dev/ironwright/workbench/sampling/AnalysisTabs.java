@@ -94,26 +94,6 @@ public final class AnalysisTabs {
         return createTab("Mutants", new AnalysisView(viewModel, header, mutantsView), viewModel);
     }
 
-    /// Creates the tab for code generation.
-    public static Tab createGenerationTab(
-            CodeExportViewModel viewModel,
-            Command generateCommand,
-            CodeExportView.Actions actions) {
-        var placeholder =
-                new PlaceholderPane(
-                        Feather.PACKAGE,
-                        "No implementation yet",
-                        "Generates a Maven project and tests it against every"
-                                + " explored transition before saving it.");
-        var header = new HBox(8, createButton(generateCommand, "generate"));
-        var reportView =
-                new AnalysisView(viewModel.analysis(), header, placeholder, actions.openTrace());
-        return createTab(
-                "Implementation",
-                new CodeExportView(viewModel, header, reportView, actions),
-                viewModel.analysis());
-    }
-
     /// Creates the tab that reduces a trace to atomic steps.
     public static Tab createReductionTab(
             AnalysisViewModel viewModel,

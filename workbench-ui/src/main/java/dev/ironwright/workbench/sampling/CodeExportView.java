@@ -3,17 +3,15 @@ package dev.ironwright.workbench.sampling;
 import atlantafx.base.theme.Styles;
 
 import dev.ironwright.invariants.internal.generate.GenerationResult.WrittenProject;
-import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.CopyableTextField;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.PlaceholderPane;
 import dev.ironwright.workbench.sampling.CodeExportViewModel.FollowUp;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.property.SimpleStringProperty;
-import javafx.collections.FXCollections;
 import javafx.scene.control.Button;
-import javafx.scene.control.ListView;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -38,17 +36,31 @@ public final class CodeExportView extends SplitPane {
     private final HBox buttonRow = new HBox(8);
     private final Actions actions;
 
-    /// @param header the row of controls above the report, to which this view adds its buttons
-    CodeExportView(
-            CodeExportViewModel viewModel, HBox header, AnalysisView reportView, Actions actions) {
-        super(reportView);
+    private final VBox reportColumn = new VBox();
+    private final FilePreview preview;
+
+    public CodeExportView(CodeExportViewModel viewModel, Actions actions) {
         this.actions = actions;
-        header.getChildren().add(buttonRow);
+        preview = viewModel.preview();
+        var placeholder =
+                new PlaceholderPane(
+                        Feather.PACKAGE,
+                        "No project has been exported",
+                        "Press Shift+F9 to export a Maven project, which is tested against every"
+                                + " explored transition. Press F10 to run the same code as a local"
+                                + " cluster.");
+        var reportView =
+                new AnalysisView(viewModel.analysis(), buttonRow, placeholder, actions.openTrace());
+        VBox.setVgrow(reportView, Priority.ALWAYS);
+        reportColumn.getChildren().add(reportView);
+        getItems().add(reportColumn);
         viewModel.followUpProperty().subscribe(this::showFollowUp);
     }
 
     private void showFollowUp(FollowUp followUp) {
         buttonRow.getChildren().clear();
+        Panes.setShown(buttonRow, !followUp.equals(FollowUp.NONE));
+        reportColumn.getChildren().remove(1, reportColumn.getChildren().size());
         getItems().remove(1, getItems().size());
         followUp.folderWithEdits()
                 .ifPresent(folder ->
@@ -82,8 +94,9 @@ public final class CodeExportView extends SplitPane {
                                     "Open the folder",
                                     project.folder().toString(),
                                     () -> actions.openFolder().accept(project.folder())));
-                    getItems().add(createProjectPane(project));
-                    Panes.setInitialDividers(this, 0.55);
+                    reportColumn.getChildren().add(createCommandsPane(project));
+                    getItems().add(new ExportedFilesView(project, preview));
+                    Panes.setInitialDividers(this, 0.27);
                 });
     }
 
@@ -93,7 +106,7 @@ public final class CodeExportView extends SplitPane {
         return button;
     }
 
-    private static VBox createProjectPane(WrittenProject project) {
+    private static VBox createCommandsPane(WrittenProject project) {
         var commandsField =
                 CopyableTextField.multiLine(
                         new SimpleStringProperty(String.join("\n", project.nextCommands())),
@@ -101,18 +114,7 @@ public final class CodeExportView extends SplitPane {
                                 + " the rest.");
         commandsField.setId("export-commands");
         commandsField.setMinHeight(110);
-        var fileList = new ListView<>(FXCollections.observableArrayList(project.filePaths()));
-        fileList.setId("export-files");
-        fileList.setAccessibleText("Exported files");
-        fileList.getStyleClass().add(Styles.DENSE);
-        VBox.setVgrow(fileList, Priority.ALWAYS);
-        var pane =
-                new VBox(
-                        Panes.headingLabel("Next commands"),
-                        commandsField,
-                        Panes.headingLabel(
-                                TextFormat.formatCount(project.filePaths().size(), "file")),
-                        fileList);
+        var pane = new VBox(Panes.headingLabel("Next commands"), commandsField);
         pane.getStyleClass().add("told-lines");
         return pane;
     }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Generates a model's implementation in the background, and holds the verdict and what the
@@ -44,9 +45,13 @@ public final class CodeExportViewModel {
                 new FollowUp(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    private record Outcome(ReportDocument document, FollowUp followUp, ClaimEvidence evidence) {}
+    private record Outcome(
+            ReportDocument document,
+            FollowUp followUp,
+            Function<ClaimEvidence, ClaimEvidence> addEvidence) {}
 
     private final AnalysisViewModel analysis;
+    private final FilePreview preview;
     private final BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink;
     private final ReadOnlyObjectWrapper<FollowUp> followUp =
             new ReadOnlyObjectWrapper<>(FollowUp.NONE);
@@ -57,6 +62,7 @@ public final class CodeExportViewModel {
             Threads threads, BiConsumer<Loaded, UnaryOperator<ClaimEvidence>> evidenceSink) {
         this.evidenceSink = evidenceSink;
         analysis = new AnalysisViewModel(threads);
+        preview = new FilePreview(threads);
         analysis.isBusy()
                 .subscribe(isBusy -> {
                     if (!isBusy
@@ -82,6 +88,10 @@ public final class CodeExportViewModel {
         return banner.getReadOnlyProperty();
     }
 
+    FilePreview preview() {
+        return preview;
+    }
+
     public void dismissBanner() {
         banner.set(Optional.empty());
     }
@@ -94,7 +104,7 @@ public final class CodeExportViewModel {
 
     /// Generates the implementation, and writes it if it conforms to the model.
     public void start(
-            ConfiguredModel model, ClaimEvidence evidence, CodeGeneration.OutputOptions output) {
+            ConfiguredModel model, ExportedProofs proofs, CodeGeneration.OutputOptions output) {
         if (analysis.isBusy().get()) {
             return;
         }
@@ -108,12 +118,10 @@ public final class CodeExportViewModel {
                                 "")));
         analysis.startAnalysis(
                 "Generating",
-                (jobControl, onProgress) ->
-                        generate(model, evidence, output, jobControl, onProgress),
+                (jobControl, onProgress) -> generate(model, proofs, output, jobControl, onProgress),
                 outcome -> {
                     followUp.set(outcome.followUp());
-                    evidenceSink.accept(
-                            model.loadedModel(), it -> it.withViolationsOf(outcome.evidence()));
+                    evidenceSink.accept(model.loadedModel(), outcome.addEvidence()::apply);
                     banner.set(
                             Optional.of(createBanner(model, outcome))
                                     .filter(_ -> !analysis.outdatedProperty().get()));
@@ -123,10 +131,11 @@ public final class CodeExportViewModel {
 
     private static Outcome generate(
             ConfiguredModel model,
-            ClaimEvidence evidence,
+            ExportedProofs proofs,
             CodeGeneration.OutputOptions output,
             Control jobControl,
             Consumer<String> onProgress) {
+        var addProofs = proofs.repeat(model, jobControl, onProgress);
         var request =
                 new CodeGeneration(
                         model.modelNameOrPath(),
@@ -135,7 +144,7 @@ public final class CodeExportViewModel {
                         Set.of(),
                         Optional.empty(),
                         output,
-                        CodeGeneration.ClaimOptions.of(evidence));
+                        CodeGeneration.ClaimOptions.of(addProofs.apply(proofs.evidence())));
         try {
             var result =
                     request.run(
@@ -148,16 +157,18 @@ public final class CodeExportViewModel {
                             });
             var counterexample = result.counterexample().map(it -> DisplayedTrace.of(model, it));
             return new Outcome(
-                    result.document(),
+                    proofs.reportOf(result),
                     new FollowUp(result.writtenProject(), counterexample, Optional.empty()),
-                    result.evidence());
+                    addProofs.andThen(it -> it.withViolationsOf(result.evidence())));
         } catch (GenerationException e) {
-            return rejectedOutcome(e, output);
+            return rejectedOutcome(e, output, addProofs);
         }
     }
 
     private static Outcome rejectedOutcome(
-            GenerationException rejection, CodeGeneration.OutputOptions output) {
+            GenerationException rejection,
+            CodeGeneration.OutputOptions output,
+            Function<ClaimEvidence, ClaimEvidence> addProofs) {
         var reason =
                 rejection
                         .editedFile()
@@ -179,7 +190,7 @@ public final class CodeExportViewModel {
                         List.of(),
                         List.of(Sentence.bad("Nothing was written: ", reason))),
                 new FollowUp(Optional.empty(), Optional.empty(), folderWithEdits),
-                ClaimEvidence.NONE);
+                addProofs);
     }
 
     /// Reports the export in the headline, and the model's verdict in the detail. A violation

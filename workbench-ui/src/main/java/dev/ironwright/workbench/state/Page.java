@@ -8,5 +8,6 @@ public enum Page {
     TRACE,
     EXPLORE,
     CLAIMS,
+    /// The Implementation page. Stored settings contain this name.
     CLUSTER
 }

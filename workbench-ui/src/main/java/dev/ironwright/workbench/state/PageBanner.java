@@ -82,8 +82,8 @@ public final class PageBanner {
                             .filter(this::isFromOtherRun)
                             .map(this::markedTraceBanner);
             case CLAIMS -> claimsBanner.getValue();
-            case SEARCH -> exportBanner.getValue();
-            case START, MODEL, EXPLORE, CLUSTER -> Optional.empty();
+            case CLUSTER -> exportBanner.getValue();
+            case START, MODEL, EXPLORE, SEARCH -> Optional.empty();
         };
     }
 
@@ -117,8 +117,8 @@ public final class PageBanner {
         var export = workbench.analyses().codeExport().followUpProperty().get();
         return switch (currentPage.getValue()) {
             case CLAIMS -> claimsTraces;
-            case SEARCH -> export.counterexample().stream().toList();
-            case START, MODEL, TRACE, EXPLORE, CLUSTER -> List.of();
+            case CLUSTER -> export.counterexample().stream().toList();
+            case START, MODEL, TRACE, EXPLORE, SEARCH -> List.of();
         };
     }
 

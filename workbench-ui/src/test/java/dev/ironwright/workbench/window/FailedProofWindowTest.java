@@ -4,16 +4,25 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
+import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.claims.ProofResult;
+import dev.ironwright.workbench.claims.RepeatableProof;
+import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
+import dev.ironwright.workbench.run.ConfiguredModel;
+import dev.ironwright.workbench.sampling.BackgroundAnalyses;
+import dev.ironwright.workbench.sampling.ExportedProofs;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.FileSettings;
 import dev.ironwright.workbench.services.Settings;
@@ -24,6 +33,7 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Assertions;
@@ -34,8 +44,10 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -276,6 +288,7 @@ class FailedProofWindowTest {
                     Fx.call(window.model().claims().proof()::currentReport)
                             .toString()
                             .contains("Why Cools holds"));
+            assertExportRepeatsTheProof(window);
         }
         try (var window = open(MODEL, LOCKED)) {
             window.until("the outdated proof", () -> window.shows("#proof-outdated"));
@@ -285,6 +298,54 @@ class FailedProofWindowTest {
             assertEquals(ClaimVerdict.NOT_CHECKED, verdict(window, "Safe"));
             assertEquals(Optional.empty(), Fx.call(window.model().claims().proof()::currentReport));
         }
+    }
+
+    private void assertExportRepeatsTheProof(OpenWindow window) {
+        window.chooseFolder(settingsFolder);
+        window.click("#banner-export");
+        var export = window.model().analyses().codeGeneration();
+        Fx.awaitUntimed(export.reportLinesProperty(), it -> !it.isEmpty());
+        window.until(
+                "the code",
+                () -> window.shows("#export-files") && !window.shows("#export-preview .text-area"));
+        window.screenshot("implementation");
+        window.clickLine("#export-files", "src/");
+        window.press(KeyCode.LEFT);
+        window.clickLine("#export-files", "README.md");
+        window.until("the README", () -> window.shows("#export-preview .text-area"));
+        var readme =
+                Fx.call(() -> ((TextArea) window.node("#export-preview .text-area")).getText());
+        for (var name : List.of("Safe", "Cools")) {
+            assertTrue(
+                    readme.lines().anyMatch(it -> it.contains(name) && it.contains("**proved**")),
+                    readme);
+        }
+        assertEquals(List.of(), Fx.call(window.model().claims()::restoredProofs));
+    }
+
+    @Tag("integration")
+    @Test
+    void exportWarnsOfAProofThatItCannotRepeat() throws IOException {
+        var file = Files.writeString(folder.resolve("Oven.java"), MODEL).toString();
+        var loaded = Loader.load(file);
+        var instance = loaded.model().within(Map.of(), Optional.empty());
+        var proof =
+                new RepeatableProof(
+                        ProofMethod.PROVE,
+                        List.of(),
+                        ProofRequest.Scope.ALL,
+                        Duration.ofMillis(1),
+                        false,
+                        List.of("Safe"));
+        var export =
+                new BackgroundAnalyses(ManualExecutors.immediate(), (_, _) -> {}, _ -> {})
+                        .codeExport();
+        export.start(
+                new ConfiguredModel(file, loaded, instance, Plan.DEFAULT, ""),
+                new ExportedProofs(ClaimEvidence.NONE, List.of(proof)),
+                new CodeGeneration.OutputOptions(settingsFolder, false, false, ""));
+        var banner = export.bannerProperty().get().orElseThrow();
+        assertTrue(banner.warnings().contains("lacks the proof of Safe"), banner::toString);
     }
 
     @Test

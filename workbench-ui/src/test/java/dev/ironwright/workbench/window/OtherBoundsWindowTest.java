@@ -8,10 +8,10 @@ import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
 
-import javafx.scene.control.ListView;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 
+import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,10 +124,26 @@ class OtherBoundsWindowTest {
             assertTrue(window.text(".banner-headline").endsWith("but the model fails its check"));
             window.click("#export-folder");
             var project = window.shownFolder().orElseThrow();
-            var filePaths = Fx.call(() -> ((ListView<?>) window.node("#export-files")).getItems());
+            window.until(
+                    "the preview",
+                    () ->
+                            window.shows("#export-preview .code-gutter")
+                                    && !window.shows("#export-preview .text-area"));
+            assertEquals(
+                    Files.readString(project.resolve(window.text("#export-path"))),
+                    Fx.call(() ->
+                            ((CodeArea) window.node("#export-preview .code-area")).getText()));
+            var filePaths =
+                    window.model()
+                            .analyses()
+                            .codeExport()
+                            .followUpProperty()
+                            .get()
+                            .writtenProject()
+                            .orElseThrow()
+                            .filePaths();
             assertTrue(filePaths.contains("pom.xml"));
-            assertTrue(
-                    filePaths.stream().allMatch(path -> Files.exists(project.resolve("" + path))));
+            assertTrue(filePaths.stream().allMatch(path -> Files.exists(project.resolve(path))));
             var commands =
                     Fx.call(() ->
                             ((TextArea) window.node("#export-commands .text-area")).getText());
@@ -155,7 +171,7 @@ class OtherBoundsWindowTest {
             assertEquals(editedPom, Files.readString(project.resolve("pom.xml")));
 
             window.setBound("rounds", "4");
-            assertFalse(window.text(".banner-headline").contains("Exported"));
+            assertFalse(Fx.call(() -> window.shows(".banner")));
         }
     }
 }

@@ -84,8 +84,8 @@ class ProofWindowTest {
             window.click("#prove-claims");
             assertTrue(awaitVerdict(window).contains("cancelled"));
             Fx.run(cancelOnStart::unsubscribe);
-
-            window.click("#prove-claims");
+            MenuBarWindowTest.choose(window, "_Run", "Prove");
+            awaitResult(window, ProofResult::isProved);
             awaitProver(window);
             window.until("the proof", () -> window.shows(".banner-good"));
             assertTrue(awaitVerdict(window).startsWith("Proved: 2 claims hold"));

@@ -226,6 +226,11 @@ public record ClaimEvidence(
                 claimName, proof == null ? searched : proof.status(claimName, searched));
     }
 
+    public boolean provesLiveness() {
+        return proofs.values().stream()
+                .anyMatch(it -> !it.report.findings().livenessProofs().isEmpty());
+    }
+
     /// Returns a sentence for each known violation or error.
     public List<String> failures() {
         return Stream.concat(
