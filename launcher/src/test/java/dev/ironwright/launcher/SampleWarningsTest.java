@@ -1,5 +1,7 @@
 package dev.ironwright.launcher;
 
+import java.nio.file.Path;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -43,7 +45,8 @@ class SampleWarningsTest {
 
     /// Uses a JVM without assertions, because auditing the caches of these searches takes minutes.
     private static void assertHoldsWithoutWarning(String... arguments) throws Exception {
-        var options = List.of("-XX:TieredStopAtLevel=4");
+        var scriptOptions = Path.of(System.getProperty("tests.root"), ".mvn", "java.options");
+        var options = List.of("@" + scriptOptions, "-XX:TieredStopAtLevel=4", "-Xms1g");
         var run = CommandProcess.of(List.of(), options, Main.class, List.of(arguments)).run();
         assertEquals(0, run.exit(), run.out());
         assertFalse(run.out().contains("Warning"), run.out());
