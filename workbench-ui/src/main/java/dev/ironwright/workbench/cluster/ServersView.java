@@ -5,7 +5,7 @@ import atlantafx.base.theme.Styles;
 import dev.ironwright.protocols.Shape;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.explore.hosts.ShapeNodeFactory;
+import dev.ironwright.workbench.controls.ShapeNodeFactory;
 import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
 import dev.ironwright.workbench.theme.Palette;
 import dev.ironwright.workbench.trace.detail.StateView;

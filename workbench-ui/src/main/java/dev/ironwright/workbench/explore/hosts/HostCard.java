@@ -12,6 +12,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.ShapeNodeFactory;
 
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;

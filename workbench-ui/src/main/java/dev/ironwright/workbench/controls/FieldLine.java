@@ -1,6 +1,4 @@
-package dev.ironwright.workbench.explore.hosts;
-
-import dev.ironwright.workbench.controls.Buttons;
+package dev.ironwright.workbench.controls;
 
 import javafx.geometry.Orientation;
 import javafx.scene.control.Label;

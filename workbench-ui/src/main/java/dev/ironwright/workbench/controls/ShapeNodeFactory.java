@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.explore.hosts;
+package dev.ironwright.workbench.controls;
 
 import dev.ironwright.invariants.report.diagram.PictureColours;
 import dev.ironwright.protocols.Shape;
@@ -14,8 +14,8 @@ import javafx.scene.layout.VBox;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// Builds the nodes for a model's [Shape] in the host view. Unlike the exported picture, its rows
-/// wrap to the width of a host's card.
+/// Builds the nodes for a model's [Shape] in a host's card or an overview. Unlike the exported
+/// picture, its rows wrap to the available width.
 public record ShapeNodeFactory(PictureColours colours) {
     /// A field whose name is long enough to crowd out its value.
     private static final Pattern LONG_NAMED_FIELD =
@@ -72,7 +72,7 @@ public record ShapeNodeFactory(PictureColours colours) {
 
     /// Keeps a row's children inside it. A row wraps only between its children, so one that is
     /// too wide by itself would stick out.
-    static void limitChildWidths(FlowPane row) {
+    public static void limitChildWidths(FlowPane row) {
         row.setMinWidth(0);
         var maxChildWidth =
                 Bindings.createDoubleBinding(
