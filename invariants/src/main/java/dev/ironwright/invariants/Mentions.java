@@ -11,6 +11,7 @@ import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ConstantDesc;
 import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -56,6 +57,12 @@ public final class Mentions {
                 .anyMatch(it ->
                         referencedMembers.contains(
                                 ClassFiles.internalName(type) + "." + it.getName()));
+    }
+
+    /// Returns true if the scanned code references this record component.
+    public boolean readsComponent(RecordComponent component) {
+        var owner = ClassFiles.internalName(component.getDeclaringRecord());
+        return referencedMembers.contains(owner + "." + component.getName());
     }
 
     /// Returns the names that no claim references, as `Host.field`, `Message packets` or

@@ -1,0 +1,118 @@
+package dev.ironwright.invariants.report.overview;
+
+import dev.ironwright.invariants.report.TraceEvent;
+import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.overview.TraceOverview.Detail;
+import dev.ironwright.invariants.report.overview.TraceOverview.Row;
+import dev.ironwright.invariants.report.overview.TraceOverview.Subject;
+import dev.ironwright.invariants.report.overview.ViewField.View;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// Writes the rows of a [TraceOverview].
+final class OverviewBuilder {
+
+    private static final int MAX_CHANGES = 3;
+    private static final int MAX_MESSAGES = 3;
+    private static final int MAX_DETAIL_LENGTH = 160;
+
+    private final Subject subject;
+    private final List<OverviewStep> steps;
+    private final List<ViewField> candidates;
+    private final Optional<ViewField> viewField;
+    private final List<View> views;
+    private final KeySteps keySteps;
+
+    OverviewBuilder(Subject subject, Optional<String> groupField) {
+        this.subject = subject;
+        var claim = new ClaimReads(subject);
+        steps = OverviewStep.of(subject.instance(), subject.trace(), claim::readsField);
+        candidates = ViewField.candidates(steps);
+        viewField =
+                groupField.isPresent()
+                        ? groupField.map(ViewField::new).filter(candidates::contains)
+                        : ViewField.guess(steps);
+        views =
+                viewField.isPresent()
+                        ? viewField.get().viewsOf(steps)
+                        : Collections.nCopies(steps.size(), View.NONE);
+        keySteps = new KeySteps(steps, views, claim);
+    }
+
+    TraceOverview build() {
+        int loopStart = subject.loopStartIndex().orElse(steps.size());
+        var selected = keySteps.select(loopStart);
+        var rows = new ArrayList<Row>();
+        rows.add(new Row(0, "", "", "start", List.of(), false));
+        for (int i = 0; i < steps.size(); i++) {
+            var step = steps.get(i);
+            var group =
+                    i >= loopStart
+                            ? "the loop, which repeats forever"
+                            : views.get(i).equals(View.NONE)
+                                    ? rows.getLast().group()
+                                    : viewField.orElseThrow().name() + " " + views.get(i).text();
+            var title = TraceEvent.of(step.step(), subject.instance()).describe();
+            var host = step.host().map(HostId::toString).orElse("");
+            rows.add(new Row(i + 1, group, host, title, detailsOf(i), selected.get(i)));
+        }
+        var paths = candidates.stream().map(ViewField::path).toList();
+        return new TraceOverview(
+                List.copyOf(rows), viewField.map(ViewField::path).orElse(""), paths);
+    }
+
+    private List<Detail> detailsOf(int index) {
+        var step = steps.get(index);
+        var details = new ArrayList<Detail>();
+        step.losses().forEach(it -> details.add(detail(it.owner(), it.describeWhole(), true)));
+        var changes =
+                step.changes().stream()
+                        .filter(it ->
+                                !it.owner().equals(OverviewStep.GHOST)
+                                        && !step.losses().contains(it))
+                        .sorted(Comparator.comparing(it -> !it.isRelevant()))
+                        .toList();
+        changes.stream()
+                .limit(MAX_CHANGES)
+                .forEach(it -> details.add(detail(it.owner(), it.describe(), false)));
+        if (changes.size() > MAX_CHANGES) {
+            details.add(detail(details.getLast().owner(), "…", false));
+        }
+        if (keySteps.readsHandover(index) || !step.losses().isEmpty()) {
+            details.addAll(describeMessages("read ", step.inputs()));
+        }
+        if (step.changes().stream().noneMatch(FieldChange::isRelevant)) {
+            details.addAll(describeMessages("sent ", step.sent()));
+        }
+        if (index + 1 == steps.size()
+                && subject.loopStartIndex().equals(OptionalInt.of(steps.size()))) {
+            details.add(detail("", "the behaviour stays here forever", false));
+        }
+        return List.copyOf(details);
+    }
+
+    private static List<Detail> describeMessages(String verb, List<Packet<?>> packets) {
+        return packets.stream()
+                .map(it -> ValueText.of(it.message()))
+                .distinct()
+                .limit(MAX_MESSAGES)
+                .map(it -> detail("", verb + it, false))
+                .toList();
+    }
+
+    private static Detail detail(String owner, String text, boolean isLoss) {
+        boolean fits = text.codePointCount(0, text.length()) <= MAX_DETAIL_LENGTH;
+        var shortText =
+                fits
+                        ? text
+                        : text.substring(0, text.offsetByCodePoints(0, MAX_DETAIL_LENGTH)) + "…";
+        return new Detail(owner, shortText, isLoss);
+    }
+}
