@@ -13,6 +13,7 @@ import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.internal.random.RandomSearches;
 import dev.ironwright.invariants.liveness.LivenessChecker;
 import dev.ironwright.invariants.liveness.LivenessReport;
+import dev.ironwright.invariants.report.overview.TraceReordering;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.Optional;
@@ -66,6 +67,10 @@ public record ModelCheck(
                             });
             return random.finding()
                     .filter(_ -> result.report().verdict() instanceof Verdict.HoldsWithin)
+                    .map(walks ->
+                            startingTrace.isEmpty()
+                                    ? TraceReordering.applyTo(instance, walks)
+                                    : walks)
                     .map(walks -> RandomSearches.withFinding(result.report(), walks))
                     .map(report -> LivenessReport.withoutLiveness(report, startingTrace, control))
                     .orElse(result);

@@ -9,6 +9,7 @@ import dev.ironwright.explorer.WalkReport;
 import dev.ironwright.explorer.internal.simulation.RandomSearch;
 import dev.ironwright.explorer.internal.simulation.WalkProgress;
 import dev.ironwright.invariants.internal.random.RandomSearches;
+import dev.ironwright.invariants.report.overview.TraceReordering;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.Optional;
@@ -26,6 +27,11 @@ public record SimulationRequest(
 
     /// Runs the walks, and passes progress messages to the listener.
     public WalkReport run(Control control, Consumer<Supplier<String>> progressListener) {
+        var report = walk(control, progressListener);
+        return startingTrace.isEmpty() ? TraceReordering.applyTo(instance, report) : report;
+    }
+
+    private WalkReport walk(Control control, Consumer<Supplier<String>> progressListener) {
         var search = RandomSearches.of(instance, startingTrace);
         var plan = options.plan();
         Consumer<WalkProgress> listener = it -> progressListener.accept(() -> progressMessage(it));
