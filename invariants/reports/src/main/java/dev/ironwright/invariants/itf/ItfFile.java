@@ -17,6 +17,7 @@ import dev.ironwright.invariants.report.StateSnapshot;
 import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueTree;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.text.ControlCharacters;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.BoundsType;
@@ -55,6 +56,12 @@ public record ItfFile(
         List<Path> classPath,
         List<TraceNote> notes,
         ListMultimap<Integer, String> interventionDirectives) {
+
+    /// Returns the replayed trace with the recorded claim and loop.
+    public TraceOverview.Subject subjectOf(Instance instance, Trace replayed) {
+        var loopStart = loopStartIndex.map(OptionalInt::of).orElseGet(OptionalInt::empty);
+        return new TraceOverview.Subject(instance, replayed, claimName, loopStart);
+    }
 
     /// Instantiates a model with the recorded bounds and network. A parameter that the model gained
     /// later has the value that restores the earlier behavior.

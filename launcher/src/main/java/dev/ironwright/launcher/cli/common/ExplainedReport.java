@@ -5,7 +5,9 @@ import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.invariants.report.explain.Explainer;
 import dev.ironwright.invariants.report.explain.Explanation;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.text.ExplanationText;
+import dev.ironwright.invariants.report.text.OverviewText;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.history.Linearizable;
@@ -13,8 +15,9 @@ import dev.ironwright.protocols.loader.Loaded;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/// Prints a report, and explains the violated claim below each of its counterexamples.
+/// Prints a report. Below each counterexample, it adds an overview and explains the violated claim.
 public record ExplainedReport(Console console, Loaded model) {
     private static final String TITLE_PREFIX = "violates ";
 
@@ -24,14 +27,24 @@ public record ExplainedReport(Console console, Loaded model) {
         for (var block : document.body()) {
             pending.add(block);
             if (block instanceof DocumentBlock.FullTrace(_, var instance, var trace)
-                    && needsExplanation(trace)) {
+                    && (needsExplanation(trace)
+                            || trace.trace().length() > TraceOverview.MIN_FOLDED_STEPS)) {
                 // The explanation needs the compiler, which the trace must not wait for.
                 console.print(new ReportDocument(pending, List.of(), List.of()));
                 console.out().flush();
                 pending.clear();
-                explainer
-                        .explainClaim(instance, trace.trace(), claimName(trace))
-                        .ifPresent(it -> printExplanation(claimName(trace), it));
+                var subject =
+                        new TraceOverview.Subject(
+                                instance, trace.trace(), trace.claimName(), trace.loopStartIndex());
+                console.print(
+                        new OverviewText(console.outStyle())
+                                .formatLines(subject, Optional.empty()));
+                if (needsExplanation(trace)) {
+                    console.out().flush();
+                    explainer
+                            .explainClaim(instance, trace.trace(), claimName(trace))
+                            .ifPresent(it -> printExplanation(claimName(trace), it));
+                }
             }
         }
         console.print(new ReportDocument(pending, document.warnings(), document.conclusion()));

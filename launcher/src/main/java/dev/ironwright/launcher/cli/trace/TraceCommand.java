@@ -2,9 +2,12 @@ package dev.ironwright.launcher.cli.trace;
 
 import dev.ironwright.invariants.itf.ItfFile;
 import dev.ironwright.invariants.itf.ItfReplay;
+import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.text.LineWrapper;
+import dev.ironwright.invariants.report.text.OverviewText;
 import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
@@ -30,6 +33,8 @@ import java.util.Optional;
 /// The `trace` command, which prints a saved trace and replays it against a model.
 public final class TraceCommand implements Command {
 
+    private static final String GROUP_BY_OPTION = "--group-by";
+
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
@@ -41,6 +46,10 @@ public final class TraceCommand implements Command {
                                 OptionSpecs.flagOption(
                                         "--no-replay",
                                         "prints the trace without checking it against a model"),
+                                OptionSpecs.valueOption(
+                                        GROUP_BY_OPTION,
+                                        "FIELD",
+                                        "groups the printed overview by this field, or by none"),
                                 TraceExport.saveAsOption(),
                                 TraceExport.hideOption(),
                                 TraceExport.pictureOption(),
@@ -85,7 +94,11 @@ public final class TraceCommand implements Command {
             return traceExport.isPresent() ? ExitCode.OPTIONS : ExitCode.OK;
         }
         return replay(
-                modelChoice(modelName.get(), itfFile, options), itfFile, traceExport, console);
+                modelChoice(modelName.get(), itfFile, options),
+                itfFile,
+                options.stringValue(GROUP_BY_OPTION),
+                traceExport,
+                console);
     }
 
     /// Reads a stored trace or event log.
@@ -142,14 +155,31 @@ public final class TraceCommand implements Command {
                         : itfFile.classPath());
     }
 
+    private static void printOverview(
+            TraceOverview.Subject subject, Optional<String> groupField, Console console) {
+        if (groupField.isPresent()) {
+            var choices = new ArrayList<>(TraceOverview.of(subject).groupFields());
+            choices.add("none");
+            if (!choices.contains(groupField.get())) {
+                throw OptionException.invalidValue(
+                        GROUP_BY_OPTION, groupField.get(), "one of " + String.join(", ", choices));
+            }
+        }
+        console.print(new OverviewText(console.outStyle()).formatLines(subject, groupField));
+    }
+
     private static ExitCode replay(
             ModelChoice modelChoice,
             ItfFile itfFile,
+            Optional<String> groupField,
             Optional<TraceExport> traceExport,
             Console console)
             throws IOException {
         var loadedModel = modelChoice.load();
         var replayResult = new ItfReplay(loadedModel.instance()).replay(itfFile.trace());
+        if (replayResult instanceof ItfReplay.ReplayResult.Accepted(var trace)) {
+            printOverview(itfFile.subjectOf(loadedModel.instance(), trace), groupField, console);
+        }
         console.print(
                 new ReplayText(modelChoice.modelName(), loadedModel.instance(), console.outStyle())
                         .lines(replayResult));

@@ -1,0 +1,52 @@
+package dev.ironwright.invariants.report.text;
+
+import dev.ironwright.invariants.report.overview.TraceOverview;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Formats the key steps of a trace for a terminal.
+public record OverviewText(AnsiStyle style) {
+
+    private static final int MAX_TITLE_WIDTH = 32;
+
+    /// Returns the overview and a blank line, or nothing if the trace is too short to need one.
+    ///
+    /// @param groupField see [TraceOverview#of(TraceOverview.Subject, Optional)]
+    public List<String> formatLines(TraceOverview.Subject subject, Optional<String> groupField) {
+        if (subject.trace().transitions().size() < TraceOverview.MIN_FOLDED_STEPS) {
+            return List.of();
+        }
+        var overview = TraceOverview.of(subject, groupField);
+        var rows = overview.keyRows();
+        var legend = rows.stream().anyMatch(TraceOverview.Row::hasLoss) ? "; ! marks a loss" : "";
+        var lines = new ArrayList<String>();
+        lines.add(style.bold("Overview") + " (" + overview.describeSize() + legend + "):");
+        int titleWidth =
+                rows.stream()
+                        .mapToInt(it -> it.title().length())
+                        .filter(it -> it <= MAX_TITLE_WIDTH)
+                        .max()
+                        .orElse(0);
+        var group = "";
+        for (var row : rows) {
+            if (!row.group().equals(group)) {
+                group = row.group();
+                lines.add("  " + style.bold(group));
+            }
+            lines.addAll(formatRow(row, titleWidth));
+        }
+        lines.add("");
+        return lines;
+    }
+
+    private List<String> formatRow(TraceOverview.Row row, int titleWidth) {
+        var margin = row.hasLoss() ? style.styleError("  !") : style.dim("  |");
+        var prefix = margin + style.dim("%3s".formatted(row.number())) + "  ";
+        var items = new ArrayList<>(List.of(LineWrapper.padRight(row.title(), titleWidth)));
+        row.details()
+                .forEach(it -> items.add(it.isLoss() ? style.styleRemoved(it.text()) : it.text()));
+        return LineWrapper.wrap(prefix, style.dim("  |") + " ".repeat(titleWidth + 7), "  ", items);
+    }
+}
