@@ -257,9 +257,7 @@ public final class TraceFiles {
                         .stream()
                         .filter(line -> !line.isEmpty())
                         .toList(),
-                displayedTrace.trace(),
-                subject.instance(),
-                displayedTrace.loopStartIndex());
+                displayedTrace.overviewSubject());
     }
 
     private static String toItfJson(

@@ -19,6 +19,7 @@ import dev.ironwright.invariants.report.diagram.PictureDiagram;
 import dev.ironwright.invariants.report.diagram.PictureDrawing;
 import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.invariants.report.document.ModelSummary;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.picture.StatePictures;
 import dev.ironwright.invariants.scenario.ReplayResult;
 import dev.ironwright.launcher.cli.common.CommandFailure;
@@ -36,7 +37,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -161,9 +161,8 @@ record TraceExport(
                         ExportableTrace.of(
                                         model.compiledModel().name() + " – " + scenario.title(),
                                         List.of(),
-                                        execution.trace(),
-                                        execution.instance(),
-                                        OptionalInt.empty())
+                                        new TraceOverview.Subject(
+                                                execution.instance(), execution.trace()))
                                 .withFullSequence(SequenceDiagramBuilder.of(execution))
                                 .withNotes(TraceNote.notesOf(replayResult))
                                 .withSummary(
@@ -266,15 +265,7 @@ record TraceExport(
                                 .filter(it -> !it.equals("replayed"))
                                 .map(" – trace saved as “%s”"::formatted)
                                 .orElse("");
-        var execution =
-                ExportableTrace.of(
-                        title,
-                        List.of(),
-                        trace,
-                        instance,
-                        itfFile.loopStartIndex()
-                                .map(OptionalInt::of)
-                                .orElseGet(OptionalInt::empty));
+        var execution = ExportableTrace.of(title, List.of(), itfFile.subjectOf(instance, trace));
         var manualExecution = itfFile.manualExecution(instance, trace);
         if (manualExecution.isPresent()) {
             execution =

@@ -10,6 +10,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.protocols.model.ClaimType;
@@ -71,6 +72,11 @@ public record DisplayedTrace(
                 Optional.empty(),
                 OptionalInt.empty(),
                 Optional.empty());
+    }
+
+    public TraceOverview.Subject overviewSubject() {
+        return new TraceOverview.Subject(
+                configuredModel.instance(), trace, claimName, loopStartIndex);
     }
 
     /// Returns the sequence diagram, with the injected faults and the cycle. Runs model code.

@@ -1,15 +1,13 @@
 package dev.ironwright.invariants.report.diagram;
 
-import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.document.ModelSummary;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.picture.StatePictures;
-import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /// A trace prepared for export, with its states, sequence diagram and pictures.
@@ -23,6 +21,7 @@ import java.util.function.Supplier;
 public record ExportableTrace(
         String title,
         List<String> descriptionLines,
+        TraceOverview.Subject subject,
         TraceTree traceTree,
         SequenceDiagram fullSequence,
         VisibleSequence visibleSequence,
@@ -37,19 +36,16 @@ public record ExportableTrace(
     }
 
     /// Prepares a trace for export.
-    ///
-    /// @param loopStartIndex for a lasso, the zero-based index of the state to which the last step
-    ///   returns
     public static ExportableTrace of(
-            String title,
-            List<String> descriptionLines,
-            Trace trace,
-            Instance instance,
-            OptionalInt loopStartIndex) {
-        var fullSequence = SequenceDiagramBuilder.of(trace, instance).withLoopTo(loopStartIndex);
+            String title, List<String> descriptionLines, TraceOverview.Subject subject) {
+        var trace = subject.trace();
+        var instance = subject.instance();
+        var fullSequence =
+                SequenceDiagramBuilder.of(trace, instance).withLoopTo(subject.loopStartIndex());
         return new ExportableTrace(
                 title,
                 descriptionLines,
+                subject,
                 TraceTree.of(trace, instance),
                 fullSequence,
                 VisibleSequence.of(fullSequence),
@@ -66,6 +62,7 @@ public record ExportableTrace(
         return new ExportableTrace(
                 title,
                 descriptionLines,
+                subject,
                 traceTree,
                 fullSequence,
                 displayedSequence,
@@ -79,6 +76,7 @@ public record ExportableTrace(
         return new ExportableTrace(
                 title,
                 descriptionLines,
+                subject,
                 traceTree,
                 sequence,
                 VisibleSequence.of(sequence),
@@ -91,6 +89,7 @@ public record ExportableTrace(
         return new ExportableTrace(
                 title,
                 descriptionLines,
+                subject,
                 traceTree,
                 fullSequence,
                 visibleSequence,
@@ -103,6 +102,7 @@ public record ExportableTrace(
         return new ExportableTrace(
                 title,
                 descriptionLines,
+                subject,
                 traceTree,
                 fullSequence,
                 visibleSequence,

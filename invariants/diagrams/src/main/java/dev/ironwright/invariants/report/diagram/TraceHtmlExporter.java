@@ -11,6 +11,7 @@ import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.invariants.report.page.Html;
 import dev.ironwright.invariants.report.page.ModelPage;
 import dev.ironwright.invariants.report.page.StepCodeHtml;
+import dev.ironwright.invariants.report.picture.OverviewTable;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +46,13 @@ final class TraceHtmlExporter {
 
     private String render() {
         var summary = exportableTrace.summary().map(Supplier::get);
+        var overview = OverviewTable.of(exportableTrace.subject(), Optional.empty());
         var htmlByPlaceholder =
                 Map.of(
                         "code",
                         summary.map(StepCodeHtml::render).orElse(""),
+                        "overview",
+                        new OverviewHtml(overview).render(),
                         "about",
                         descriptionHtml(),
                         "steps",

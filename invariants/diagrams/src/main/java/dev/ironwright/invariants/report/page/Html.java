@@ -30,7 +30,7 @@ public final class Html {
     }
 
     /// Returns an element that contains only text.
-    static String element(String tag, String text) {
+    public static String element(String tag, String text) {
         return "<%1$s>%2$s</%1$s>\n".formatted(tag, escape(text));
     }
 
@@ -46,7 +46,7 @@ public final class Html {
         return html.replaceAll("(?<!`)`([^`]+)`", "<code>$1</code>");
     }
 
-    static <T> String join(List<T> items, Function<T, String> toHtml) {
+    public static <T> String join(List<T> items, Function<T, String> toHtml) {
         return items.stream().map(toHtml).collect(Collectors.joining());
     }
 

@@ -9,11 +9,12 @@ function startTraceViewer() {
   const steps = all("#steps li"), codes = all("#step-code > div");
   const pane = byId("diagram"), band = byId("band"), diagram = pane.lastElementChild;
   band.style.minWidth = diagram.getAttribute("width") + "px";
+  const overview = byId("overview"), rows = all("#overview .step");
   let here = 0;
 
   function show(step) {
     here = Math.max(0, Math.min(steps.length - 1, step));
-    for (const list of [steps, all("figure > svg")]) {
+    for (const list of [steps, rows, all("figure > svg")]) {
       list.forEach((each, i) => each.classList.toggle("here", i === here));
     }
     for (const list of [codes, all("#states section")]) {
@@ -28,6 +29,8 @@ function startTraceViewer() {
     band.style.height = steps[here].dataset.height + "px";
     reveal(steps[here], byId("steps"), 24);
     reveal(band, pane, 48);
+    rows[here].closest("details")?.setAttribute("open", "");
+    reveal(rows[here], overview, 32);
     const firstChange = document.querySelector("#states section:not([hidden]) .new");
     if (firstChange) reveal(firstChange, byId("states"), 48);
     byId("step-code").scrollTop = 0;
@@ -49,7 +52,13 @@ function startTraceViewer() {
       go(here + keys[event.key]);
     }
   });
-  steps.forEach((each, i) => each.addEventListener("click", () => go(i)));
+  for (const list of [steps, rows]) {
+    list.forEach((each, i) => each.addEventListener("click", () => go(i)));
+  }
+  all("#views button").forEach(each => each.addEventListener("click", () => {
+    overview.hidden = each.id !== "show-overview";
+    show(here);
+  }));
   byId("previous").addEventListener("click", () => go(here - 1));
   byId("next").addEventListener("click", () => go(here + 1));
   diagram.addEventListener("click", event => {

@@ -13,7 +13,9 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.itf.TraceNote;
 import dev.ironwright.invariants.report.FileChecksum;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Model;
 
 import org.apache.pdfbox.Loader;
@@ -29,7 +31,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 import javax.imageio.ImageIO;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -86,7 +87,7 @@ class FileFormatsTest {
                         .counterexample()
                         .orElseThrow();
         return ExportableTrace.of(
-                "a & b", List.of(MARKUP_TEXT), trace, instance, OptionalInt.empty());
+                "a & b", List.of(MARKUP_TEXT), new TraceOverview.Subject(instance, trace));
     }
 
     private static String text(String ending) {
