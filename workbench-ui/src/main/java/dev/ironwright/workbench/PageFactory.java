@@ -50,7 +50,10 @@ record PageFactory(
                 appearance.palette(),
                 commands.fileCommands().compareWithStoredTrace(),
                 DiagramViews.createDiagrams(
-                        viewModel.diagrams(), appearance.palette(), this::saveDrawing),
+                        viewModel.diagrams(),
+                        appearance.palette(),
+                        viewModel.trace()::selectState,
+                        this::saveDrawing),
                 SearchTabs.atomicStepsTab(viewModel, commands),
                 commands.fileCommands().saveTrace(),
                 commands.navigationCommands().exploreFromHere(),
@@ -75,6 +78,7 @@ record PageFactory(
                                 DiagramViews.createDiagrams(
                                         viewModel.explore().diagrams(),
                                         appearance.palette(),
+                                        viewModel.explore().traceViewModel()::selectState,
                                         this::saveDrawing)));
         OutdatedStyle.bind(page, viewModel.manualExploration().isOutdated());
         return page;

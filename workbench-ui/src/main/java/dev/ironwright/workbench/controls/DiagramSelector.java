@@ -23,6 +23,7 @@ public final class DiagramSelector extends HBox {
     private final StackPane diagramStack = new StackPane();
     private final ToggleGroup toggleGroup = new ToggleGroup();
     private final ToggleButton firstDiagramButton;
+    private boolean hasUserChosen;
 
     /// A selectable diagram.
     ///
@@ -64,12 +65,22 @@ public final class DiagramSelector extends HBox {
         button.getStyleClass().addAll(Styles.FLAT, "heading", "diagram-choice");
         button.setMinWidth(USE_PREF_SIZE);
         button.setToggleGroup(toggleGroup);
-        button.setOnAction(_ -> toggleGroup.selectToggle(button));
+        button.setOnAction(_ -> {
+            hasUserChosen = true;
+            toggleGroup.selectToggle(button);
+        });
         var diagramNode = diagram.nodeFactory.apply(button.selectedProperty());
         button.selectedProperty().subscribe(isSelected -> Panes.setShown(diagramNode, isSelected));
         diagramStack.getChildren().add(diagramNode);
         getChildren().add(button);
         return button;
+    }
+
+    /// Shows the diagram at a position, unless the user has chosen one.
+    public void suggest(int position) {
+        if (!hasUserChosen) {
+            toggleGroup.selectToggle(toggleGroup.getToggles().get(position));
+        }
     }
 
     /// True while the first diagram is shown.

@@ -97,7 +97,8 @@ public final class ZoomPane extends ScrollPane {
                 });
     }
 
-    private static double scrollValueToReveal(
+    /// Returns the position of a scroll bar at which a range of the content is in sight.
+    public static double scrollValueToReveal(
             double scrollValue,
             double targetStart,
             double targetEnd,

@@ -2,6 +2,7 @@ package dev.ironwright.workbench.explore;
 
 import dev.ironwright.invariants.report.diagram.DiagramEvents;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.picture.ExecutionDiagrams;
@@ -37,7 +38,9 @@ record PathDiagrams(
                     backgroundSteps.showPath(execution.trace());
                     proofChains.showTrace(
                             execution.instance(), execution.trace().states(), selectedIndex);
-                    stateDiagrams.showTrace(execution.instance(), execution.trace(), selectedIndex);
+                    stateDiagrams.showTrace(
+                            new TraceOverview.Subject(execution.instance(), execution.trace()),
+                            selectedIndex);
                     traceViewModel.setEndsInViolation(pathNodes.getLast().violatesClaim());
                     onShown.run();
                 },

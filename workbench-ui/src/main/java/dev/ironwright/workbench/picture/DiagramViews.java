@@ -9,27 +9,38 @@ import javafx.beans.value.ObservableValue;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
-/// Creates the alternatives to the sequence diagram: state machine, custom picture and client
-/// history.
+/// Creates the alternatives to the sequence diagram: overview, state machine and client history.
 public final class DiagramViews {
 
     private DiagramViews() {}
 
     /// Returns the diagrams of an execution.
     ///
+    /// @param onSelect selects the state with an index
     /// @param onExport exports a drawing
     public static List<Diagram> createDiagrams(
             ExecutionDiagrams viewModel,
             ObservableValue<Palette> palette,
+            IntConsumer onSelect,
             Consumer<ExportableContent<?>> onExport) {
+        var picture = pictureDiagram("Picture", viewModel.pictureViewModel(), palette, onExport);
         return List.of(
+                new Diagram(
+                        "Overview",
+                        visibility ->
+                                new OverviewView(
+                                        viewModel.overviewViewModel(),
+                                        picture,
+                                        palette,
+                                        onSelect,
+                                        visibility)),
                 new Diagram(
                         "State machine",
                         visibility ->
                                 new StateMachineView(
                                         viewModel.machineViewModel(), onExport, visibility)),
-                pictureDiagram("Picture", viewModel.pictureViewModel(), palette, onExport),
                 pictureDiagram("History", viewModel.historyViewModel(), palette, onExport));
     }
 

@@ -1,22 +1,23 @@
 package dev.ironwright.workbench.picture;
 
-import dev.ironwright.explorer.Trace;
-import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.workbench.machine.StateMachineViewModel;
 import dev.ironwright.workbench.services.Threads;
 
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps the state machine, custom picture and client history in sync with a trace's selected
-/// state.
+/// Keeps the overview, state machine, custom picture and client history in sync with a trace's
+/// selected state.
 public final class ExecutionDiagrams {
 
+    private final OverviewViewModel overviewViewModel;
     private final StateMachineViewModel machineViewModel;
     private final PictureViewModel pictureViewModel;
     private final PictureViewModel historyViewModel;
 
     public ExecutionDiagrams(Threads threads) {
+        overviewViewModel = new OverviewViewModel(threads);
         machineViewModel = new StateMachineViewModel(threads);
         pictureViewModel = new PictureViewModel(StateDrawingKind.PICTURE, threads);
         historyViewModel = new PictureViewModel(StateDrawingKind.HISTORY, threads);
@@ -24,6 +25,10 @@ public final class ExecutionDiagrams {
 
     public StateMachineViewModel machineViewModel() {
         return machineViewModel;
+    }
+
+    OverviewViewModel overviewViewModel() {
+        return overviewViewModel;
     }
 
     PictureViewModel pictureViewModel() {
@@ -37,7 +42,11 @@ public final class ExecutionDiagrams {
     /// Draws another execution.
     ///
     /// @param stateIndex the selected state
-    public void showTrace(Instance instance, Trace trace, int stateIndex) {
+    public void showTrace(TraceOverview.Subject subject, int stateIndex) {
+        var instance = subject.instance();
+        var trace = subject.trace();
+        overviewViewModel.showTrace(Optional.of(subject));
+        overviewViewModel.selectState(stateIndex);
         machineViewModel.setTrace(Optional.of(trace));
         machineViewModel.selectStep(stateIndex);
         pictureViewModel.showStates(Optional.of(instance), trace.states(), stateIndex);
@@ -45,6 +54,7 @@ public final class ExecutionDiagrams {
     }
 
     public void clear() {
+        overviewViewModel.showTrace(Optional.empty());
         machineViewModel.setTrace(Optional.empty());
         pictureViewModel.showStates(Optional.empty(), List.of(), 0);
         historyViewModel.showStates(Optional.empty(), List.of(), 0);
@@ -52,6 +62,7 @@ public final class ExecutionDiagrams {
 
     /// Draws this state of the execution.
     public void selectState(int stateIndex) {
+        overviewViewModel.selectState(stateIndex);
         machineViewModel.selectStep(stateIndex);
         pictureViewModel.selectState(stateIndex);
         historyViewModel.selectState(stateIndex);

@@ -35,8 +35,7 @@ record DiagramBinder(ExecutionDiagrams diagrams) {
                         newValue.ifPresentOrElse(
                                 displayedTrace ->
                                         diagrams.showTrace(
-                                                displayedTrace.configuredModel().instance(),
-                                                displayedTrace.trace(),
+                                                displayedTrace.overviewSubject(),
                                                 trace.selectedStateIndexProperty().get()),
                                 diagrams::clear));
         trace.selectedStateIndexProperty()

@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.trace;
 
 import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
@@ -59,7 +60,7 @@ public final class TraceView extends StackPane {
     private boolean dividersPositioned;
 
     /// @param compareWithFileCommand compares with a trace file
-    /// @param alternativeDiagrams the alternatives to the sequence diagram
+    /// @param alternativeDiagrams the alternatives to the sequence diagram, the overview first
     /// @param stateCommands the commands on the selected state, shown as buttons and in a context
     /// menu
     public TraceView(
@@ -205,13 +206,19 @@ public final class TraceView extends StackPane {
         for (var command : stateCommands) {
             menu.getItems().add(command.createMenuItem());
         }
+        var diagramSelector = new DiagramSelector("Sequence", sequenceView, alternativeDiagrams);
         // With setContextMenu, the menu's shortcuts would stop working when the list is
         // hidden.
-        for (var menuOwner : List.of(sequenceView, stepsView)) {
+        for (var menuOwner : List.of(diagramSelector.diagramStack(), stepsView)) {
             menuOwner.setOnContextMenuRequested(
                     event -> menu.show(menuOwner, event.getScreenX(), event.getScreenY()));
         }
-        var diagramSelector = new DiagramSelector("Sequence", sequenceView, alternativeDiagrams);
+        for (var trace :
+                List.of(
+                        viewModel.displayedTraceProperty(),
+                        viewModel.comparison().comparedTraceProperty())) {
+            trace.subscribe(_ -> diagramSelector.suggest(prefersOverview() ? 1 : 0));
+        }
         var diagramColumn =
                 new VBox(
                         diagramHeader(diagramSelector, compareMenu, stateCommands),
@@ -225,6 +232,17 @@ public final class TraceView extends StackPane {
         sidebar.setMinWidth(275);
         sidebar.getChildren().setAll(toolbar, stepsView, detailTabs);
         return new SplitPane(sidebar, diagramColumn);
+    }
+
+    /// Returns whether the page shows a long counterexample, and no second trace beside it.
+    private boolean prefersOverview() {
+        return viewModel.comparison().comparedTraceProperty().get().isEmpty()
+                && viewModel
+                        .displayedTraceProperty()
+                        .get()
+                        .filter(it -> it.endsInFailure() || it.loopStartIndex().isPresent())
+                        .filter(it -> it.trace().length() > TraceOverview.MIN_PREFERRED_STEPS)
+                        .isPresent();
     }
 
     private HBox diagramHeader(

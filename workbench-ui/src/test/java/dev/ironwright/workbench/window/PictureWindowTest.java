@@ -27,6 +27,7 @@ class PictureWindowTest {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("lock");
             runSearch(window);
+            window.click("#show-overview");
             window.click("#show-picture");
             window.until("the third host", () -> texts(window).contains("host2"));
             window.press(KeyCode.HOME);
@@ -41,6 +42,7 @@ class PictureWindowTest {
 
             window.press(KeyCode.CONTROL, KeyCode.E);
             window.until("Explore", () -> window.shows(".explore"));
+            window.click(".explore #show-overview");
             window.click(".explore #show-picture");
             window.until("the same state", () -> texts(window).contains("lock, epoch 2"));
             window.screenshot("81-picture-explore");
@@ -95,6 +97,7 @@ class PictureWindowTest {
                 window.setBound("entries", "1");
                 runSearch(window);
                 if (!window.shows(".picture")) {
+                    window.click("#show-overview");
                     window.click("#show-picture");
                 }
                 window.until(protocol + " drawn", () -> texts(window).size() > 6);

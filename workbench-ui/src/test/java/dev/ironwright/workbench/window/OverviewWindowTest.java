@@ -1,0 +1,75 @@
+package dev.ironwright.workbench.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.workbench.theme.Theme;
+
+import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.text.Text;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Tests the overview on the Trace page.
+@Tag("integration")
+class OverviewWindowTest {
+
+    @Test
+    void deepCounterexampleOpensAsItsKeySteps() throws Exception {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            var file = Path.of(getClass().getResource("truncates-early.itf.json").toURI());
+            Fx.run(() -> window.model().open(file.toString()));
+            window.until("the overview", () -> window.shows("#overview-step-19"));
+            assertEquals(9, Fx.call(() -> window.all(".overview-row").size()));
+            assertEquals(
+                    "! log [c] → []",
+                    Fx.call(() -> ((Text) window.node(".overview-loss")).getText().strip()));
+
+            window.click("#overview-step-12");
+            assertEquals(
+                    11, Fx.call(() -> window.model().trace().selectedStateIndexProperty().get()));
+            LaptopScreen.capture(window, "87-overview");
+
+            assertFalse(Fx.call(() -> window.shows("#overview-step-13")));
+            window.press(KeyCode.DOWN);
+            window.until("the selected step", () -> window.shows("#overview-step-13"));
+            window.press(KeyCode.UP);
+            window.until("the step folded again", () -> !window.shows("#overview-step-13"));
+            window.click("#overview-fold-13");
+            window.until("the expanded steps", () -> window.shows("#overview-step-13"));
+
+            Fx.run(() ->
+                    ((MenuButton) window.node("#overview-grouping")).getItems().getLast().fire());
+            window.until("no groups", () -> !window.shows(".overview-group"));
+            window.click("#show-picture");
+            window.until("the picture", () -> window.shows(".picture-text"));
+            window.screenshot("87-overview-picture");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "alternating-bit:unlucky, the loop",
+        "missionaries, shared",
+        "iron-rsl:early-decision, replica0"
+    })
+    void otherKindsOfTracesHaveAnOverview(String model, String text) {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            window.open(model);
+            window.press(KeyCode.F5);
+            window.await(window.model().trace().displayedTraceProperty(), Optional::isPresent);
+            window.click("#show-overview");
+            window.until("a row", () -> window.shows(".overview-row"));
+            window.screenshot("88-overview-" + model.replace(':', '-'));
+            assertTrue(Fx.call(() -> Nodes.containsText(window.node(".overview-grid"), text)));
+        }
+    }
+}
