@@ -123,8 +123,13 @@ class InjectedFaultsTest {
                 arrow -> assertEquals("refused: has voted in this term", arrow.statusText()));
     }
 
-    @Test
-    void packetRefusedBeforeAPartitionKeepsItsReasonWhenItIsDiscarded() {
+    @Test void onlyAPacketThatWasNeverAcceptableEndsInABar() {
+begin("raft");
+List.of(SERVER0, SERVER1, SERVER2).forEach(host -> run(() -> explore.playback().fireTimeout(host)));
+assertEquals(List.of("REFUSED: refused", "PENDING: not delivered"), diagram().arrows().stream().filter(arrow -> arrow.sendRow() == 2).map(arrow -> arrow.outcome() + ": " + arrow.status().briefText()).toList());
+}
+
+@Test void packetRefusedBeforeAPartitionKeepsItsReasonWhenItIsDiscarded() {
         begin("raft");
         List.of(SERVER0, SERVER1, SERVER2, SERVER1)
                 .forEach(host -> run(() -> explore.playback().fireTimeout(host)));
@@ -136,8 +141,7 @@ class InjectedFaultsTest {
                         .filter(arrow -> arrow.sendRow() == 1)
                         .map(SequenceDiagram.Arrow::statusText)
                         .toList();
-        var expectedStatus = "refused: has voted in this term";
-        assertEquals(List.of(expectedStatus, expectedStatus), firstRequestStatuses);
+        assertEquals(List.of("not delivered; refused from step 3: has voted in this term", "not delivered; refused from step 4: has voted in this term"), firstRequestStatuses);
         assertTrue(
                 statusTexts().contains("blocked, then dropped after step 6"),
                 statusTexts()::toString);

@@ -42,12 +42,13 @@ record DeliveryStatus(VisibleSequence visibleSequence) {
         var phrases = continuations(routes);
         var statuses = LinkedHashMultiset.<String>create();
         var packets = onePerPacket(routes);
+var faults = packets.stream().map(route -> route.arrow().status()).filter(PacketStatus::isFault).map(PacketStatus::briefText).collect(Collectors.toSet());
         packets.forEach(route -> statuses.add(briefStatus(route.arrow())));
         statuses.setCount("", 0);
         statuses.forEachEntry((status, count) -> {
             if (count == packets.size()) {
                 phrases.add(status);
-            } else if (status.startsWith("blocked") || status.startsWith("dropped")) {
+            } else if (faults.contains(status)) {
                 phrases.add(count + " " + status);
             }
         });
@@ -69,20 +70,8 @@ record DeliveryStatus(VisibleSequence visibleSequence) {
     }
 
     private static String briefStatus(Arrow arrow) {
-        if (arrow.statusText().startsWith("blocked until")) {
-            return arrow.statusText().replaceFirst("(?s),.*", "");
-        }
-        return switch (arrow.outcome()) {
-            case DISCARDED -> "dropped";
-            case REFUSED -> "refused";
-            case PENDING ->
-                    arrow.statusText().isEmpty()
-                            ? IN_FLIGHT_TEXT
-                            : arrow.statusText()
-                                    .replaceFirst("(?s)^.*, then ", "")
-                                    .replaceFirst("(?s):.*", "");
-            case RECEIVED, READ, DROPPED, WRITTEN -> arrow.statusText();
-        };
+        boolean isInFlight = arrow.outcome() == PacketOutcome.PENDING && arrow.statusText().isEmpty();
+return isInFlight ? IN_FLIGHT_TEXT : arrow.status().briefText();
     }
 
     /// Returns the phrases that name the steps at which split arrows continue.

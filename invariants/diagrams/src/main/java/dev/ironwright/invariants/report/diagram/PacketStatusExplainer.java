@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 /// Explains why a packet of a manual execution is late or undelivered.
 record PacketStatusExplainer(ManualExecution execution) {
 
-    /// The outcome of a packet that no step receives, and its explanation or an empty string.
-    record UndeliveredStatus(SequenceDiagram.PacketOutcome outcome, String text) {}
+    /// The outcome of a packet that no step receives, and its explanation.
+    record UndeliveredStatus(SequenceDiagram.PacketOutcome outcome, PacketStatus status) {}
 
     /// Returns the first state from `sendRow` on in which the packet stays dropped until
     /// `lastRow`, or empty if it is not dropped there.
@@ -45,65 +45,82 @@ record PacketStatusExplainer(ManualExecution execution) {
                             .orElseGet(() ->
                                     Objects.requireNonNull(
                                             execution.refusalFinder().apply(row).get(packet)));
-            return statusOf(refusal, explainDelay(packet, sendRow, row));
+            return explainRefusal(packet, refusal, sendRow, row);
         }
         if (dropRow.isPresent()) {
             // A cross is drawn at the sending step, where it must not precede the fault.
             boolean precedesFault =
                     IntStream.range(sendRow, dropRow.getAsInt())
                             .anyMatch(row -> execution.interruptsAt(row, packet));
-            return new UndeliveredStatus(
-                    precedesFault
-                            ? SequenceDiagram.PacketOutcome.PENDING
-                            : SequenceDiagram.PacketOutcome.DISCARDED,
-                    findStatusBeforeDrop(packet, sendRow, dropRow.getAsInt())
-                                    .map(status -> status + ", then ")
-                                    .orElse("")
-                            + "dropped after step "
-                            + TraceTree.displayNumber(dropRow.getAsInt()));
+            var drop = "dropped after step " + TraceTree.displayNumber(dropRow.getAsInt());
+var text = findStatusBeforeDrop(packet, sendRow, dropRow.getAsInt()).map(status -> status + ", then " + drop).orElse(drop);
+return new UndeliveredStatus(precedesFault ? SequenceDiagram.PacketOutcome.PENDING : SequenceDiagram.PacketOutcome.DISCARDED, new PacketStatus(text, precedesFault ? drop : "dropped", true));
         }
         var refusal = findFirstRefusal(packet, sendRow, lastRow);
         if (refusal.isPresent()) {
-            return statusOf(refusal.get(), explainDelay(packet, sendRow, lastRow));
+            return explainRefusal(packet, refusal.get(), sendRow, lastRow);
         }
         boolean hasArrived =
                 execution.interventionsByState().get(lastRow).arrivedPackets().contains(packet);
         return new UndeliveredStatus(
                 SequenceDiagram.PacketOutcome.PENDING,
                 findBlockReason(packet, lastRow)
-                        .map(reason -> "blocked: " + reason)
-                        .orElse(hasArrived ? "arrived" : ""));
-    }
+                        .map(reason -> new PacketStatus("blocked: " + reason, "blocked", true)).orElse(hasArrived ? PacketStatus.of("arrived") : PacketStatus.NONE));
+}
 
-    private static UndeliveredStatus statusOf(PacketRefusal refusal, String delayText) {
-        return new UndeliveredStatus(
-                refusal.waitsInInbox()
-                        ? SequenceDiagram.PacketOutcome.PENDING
-                        : SequenceDiagram.PacketOutcome.REFUSED,
-                (delayText.isEmpty() ? "" : delayText + ", then ") + refusal.describe());
-    }
+/// A bar is drawn at the sending step, so it is only for a packet that was never acceptable.
+private UndeliveredStatus explainRefusal(Packet<?> packet, PacketRefusal refusal, int sendRow, int lastRow) {
+var outcome = SequenceDiagram.PacketOutcome.PENDING;
+var lateRefusal = describeLateRefusal(packet, sendRow, lastRow);
+PacketStatus status;
+if (refusal.waitsInInbox()) {
+status = new PacketStatus(refusal.describe(), "unused", false);
+} else if (lateRefusal.isPresent()) {
+status = new PacketStatus(lateRefusal.get(), "not delivered", false);
+} else {
+outcome = SequenceDiagram.PacketOutcome.REFUSED;
+status = new PacketStatus(refusal.describe(), "refused", false);
+}
+return new UndeliveredStatus(outcome, explainDelay(packet, sendRow, lastRow).followedBy(status));
+}
+
+/// Describes the first refusal after the last state in which a packet could have been
+/// delivered. Returns empty if there is no such state.
+private Optional<String> describeLateRefusal(Packet<?> packet, int sendRow, int lastRow) {
+int refusalRow = lastRow;
+var refusal = Objects.requireNonNull(execution.refusalFinder().apply(lastRow).get(packet));
+for (int row = lastRow - 1; row >= sendRow; row--) {
+var earlierRefusal = execution.refusalFinder().apply(row).get(packet);
+if (earlierRefusal != null) {
+refusal = earlierRefusal;
+refusalRow = row;
+} else if (findBlockReason(packet, row).isEmpty()) {
+return Optional.of("not delivered; refused from step " + TraceTree.displayNumber(refusalRow) + (refusal.reason().isBlank() ? "" : ": " + refusal.reason()));
+}
+}
+return Optional.empty();
+}
 
     /// Returns why a packet was undelivered before the user dropped it, if it had been refused
     /// or blocked.
     private Optional<String> findStatusBeforeDrop(Packet<?> packet, int sendRow, int dropRow) {
         return findFirstRefusal(packet, sendRow, dropRow)
                 .filter(refusal -> !refusal.waitsInInbox())
-                .map(PacketRefusal::describe)
+                .map(refusal -> describeLateRefusal(packet, sendRow, dropRow).orElseGet(refusal::describe))
                 .or(() ->
                         findBlockReason(packet, sendRow)
                                 .filter(_ -> dropRow > sendRow)
                                 .map(_ -> "blocked"));
     }
 
-    /// Returns a remark if a fault delayed a packet from its sending on, or an empty string.
-    String explainDelay(Packet<?> packet, int sendRow, int receiveRow) {
+    /// Returns a remark if a fault delayed a packet from its sending on.
+PacketStatus explainDelay(Packet<?> packet, int sendRow, int receiveRow) {
         int releaseRow = sendRow;
         while (releaseRow < receiveRow && findBlockReason(packet, releaseRow).isPresent()) {
             releaseRow++;
         }
-        return releaseRow == sendRow
-                ? ""
-                : "blocked until step " + TraceTree.displayNumber(releaseRow);
+        var text = "blocked until step " + TraceTree.displayNumber(releaseRow);
+return releaseRow == sendRow ? PacketStatus.NONE : new PacketStatus(text, text, true);
     }
 
     /// Returns the first reason that the receiver gave for rejecting a packet, or empty if it

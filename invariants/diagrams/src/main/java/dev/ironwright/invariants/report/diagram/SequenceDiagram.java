@@ -46,7 +46,7 @@ public record SequenceDiagram(
     /// @param sendRow the row of the sending step
     /// @param endRow the row where the arrow ends; one past the last row if it is still in
     ///   flight
-    /// @param statusText why the packet is late or undelivered, or an empty string
+    /// @param status why the packet is late or undelivered
     /// @param shortLabel the text of the packet's picture, or else `label`
     public record Arrow(
             String label,
@@ -55,7 +55,7 @@ public record SequenceDiagram(
             int receiverLane,
             int endRow,
             PacketOutcome outcome,
-            String statusText,
+            PacketStatus status,
             String shortLabel) {
         public Arrow(
                 String label,
@@ -64,8 +64,9 @@ public record SequenceDiagram(
                 int receiverLane,
                 int endRow,
                 PacketOutcome outcome) {
-            this(label, senderLane, sendRow, receiverLane, endRow, outcome, "", label);
-        }
+            this(label, senderLane, sendRow, receiverLane, endRow, outcome, PacketStatus.NONE, label); }
+
+public String statusText() { return status.text(); }
 
         /// Returns a copy for a diagram from which rows or lanes have been removed.
         public Arrow renumbered(IntUnaryOperator rowMapping, IntUnaryOperator laneMapping) {
@@ -76,8 +77,7 @@ public record SequenceDiagram(
                     laneMapping.applyAsInt(receiverLane),
                     rowMapping.applyAsInt(endRow),
                     outcome,
-                    statusText,
-                    shortLabel);
+                    status, shortLabel);
         }
     }
 
@@ -91,7 +91,7 @@ public record SequenceDiagram(
         DROPPED,
         /// It is still in the network at the end.
         PENDING,
-        /// It is still in the network at the end, and its destination refuses it.
+        /// It is still in the network at the end, and its destination would never accept it.
         REFUSED,
         /// The user dropped it, which is not a step of the model.
         DISCARDED,

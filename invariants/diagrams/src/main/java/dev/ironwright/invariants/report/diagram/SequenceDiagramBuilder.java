@@ -338,7 +338,7 @@ public final class SequenceDiagramBuilder {
     /// Adds the arrow of a packet. If its sending step is unknown, the arrow starts in the
     /// row where it ends.
     private void addArrow(
-            SentPacket sentPacket, int endRow, PacketOutcome outcome, String statusText) {
+            SentPacket sentPacket, int endRow, PacketOutcome outcome, PacketStatus status) {
         var label = ValueText.formatAsCall(sentPacket.packet.message());
         var shortLabel = shortLabels.getOrDefault(sentPacket.packet, label);
         arrows.add(
@@ -348,8 +348,7 @@ public final class SequenceDiagramBuilder {
                         hasKnownSend(sentPacket) ? sentPacket.sendRow : endRow,
                         laneOf(sentPacket.packet.destination()),
                         endRow,
-                        outcome,
-                        statusText,
+                        outcome, status,
                         shortLabel.isEmpty() || shortLabel.length() > label.length()
                                 ? label
                                 : shortLabel));
@@ -363,20 +362,19 @@ public final class SequenceDiagramBuilder {
                 statusExplainer
                         .filter(_ -> outcome != PacketOutcome.DROPPED)
                         .map(it -> it.explainDelay(sentPacket.packet, sentPacket.sendRow, endRow))
-                        .orElse(""));
+                        .orElse(PacketStatus.NONE));
     }
 
     /// Adds the arrow of a packet that no step up to `lastRow` has received.
     private void addUndeliveredArrow(SentPacket sentPacket, int lastRow) {
-        var status =
-                statusExplainer
+        var undelivered = statusExplainer
                         .map(it ->
                                 it.explainUndelivered(
                                         sentPacket.packet, sentPacket.sendRow, lastRow))
                         .orElse(
                                 new PacketStatusExplainer.UndeliveredStatus(
-                                        PacketOutcome.PENDING, ""));
-        addArrow(sentPacket, trace.length(), status.outcome(), status.text());
+                                        PacketOutcome.PENDING, PacketStatus.NONE));
+        addArrow(sentPacket, trace.length(), undelivered.outcome(), undelivered.status());
     }
 
     private boolean hasKnownSend(SentPacket sentPacket) {
