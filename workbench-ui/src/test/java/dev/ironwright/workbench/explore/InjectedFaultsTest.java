@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.explore;
 
+import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -88,6 +90,8 @@ class InjectedFaultsTest {
                 statusTexts().stream().filter("blocked until step 3"::equals).count(),
                 statusTexts()::toString);
         assertEquals(List.of("server0: CANDIDATE → LEADER"), currentNode().roleChanges());
+var withoutFaults = SequenceDiagramBuilder.of(currentNode().traceFromRoot(), explore.configuredModel().orElseThrow().instance());
+assertEquals(List.of("server0: FOLLOWER → CANDIDATE", "server0: CANDIDATE → LEADER"), withoutFaults.events().notes().stream().map(it -> it.text()).toList());
     }
 
     @Test

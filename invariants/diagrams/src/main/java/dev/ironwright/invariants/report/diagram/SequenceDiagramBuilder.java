@@ -91,11 +91,10 @@ public final class SequenceDiagramBuilder {
     /// Returns the diagram of a trace. Runs model code.
     public static SequenceDiagram of(Trace trace, Instance instance) {
         return new SequenceDiagramBuilder(trace, instance, false, Optional.empty())
-                .withModelCode()
-                .build(DiagramEventsBuilder.ofModelFaults(trace));
+                .withModelCode().build(DiagramEventsBuilder.of(trace, RoleChange.findAll(instance, trace)));
     }
 
-    /// Returns a diagram without short labels and quorums, for which no action or picture runs.
+    /// Returns a diagram without short labels, quorums and roles. Runs no action or picture.
     public static SequenceDiagram draftOf(Trace trace, Instance instance) {
         return new SequenceDiagramBuilder(trace, instance, false, Optional.empty())
                 .build(DiagramEventsBuilder.ofModelFaults(trace));
