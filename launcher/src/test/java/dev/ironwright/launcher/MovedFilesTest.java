@@ -1,5 +1,9 @@
 package dev.ironwright.launcher;
 
+import org.junit.jupiter.api.io.TempDirFactory;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
 import static dev.ironwright.launcher.DoorModel.assertSucceeds;
 import static dev.ironwright.launcher.DoorModel.run;
 
@@ -63,13 +67,20 @@ class MovedFilesTest {
                 folder.resolve("b.scenario"));
         assertSucceeds("scenario", folder.resolve("b.scenario"));
         assertFalse(Files.readString(moved.resolve("a.scenario")).contains(folder.toString()));
+assertFalse(Files.readString(moved.resolve("a.itf.json")).contains(folder.toString()));
     }
 
-    @Test
-    void traceThatMovesAloneStillFindsItsModel() throws IOException {
-        var mine = DoorModel.writeTo(folder.resolve("mine"));
+    static final class InWorkingDirectory implements TempDirFactory {
+@Override public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension) throws IOException {
+return Files.createTempDirectory(Path.of("target").toAbsolutePath(), "project");
+}
+}
+
+@Test void traceThatMovesAloneStillFindsItsModel(@TempDir(factory = InWorkingDirectory.class) Path project) throws IOException {
+var mine = DoorModel.writeTo(project.resolve("mine"));
         var trace = mine.resolve("a.itf.json");
         run("check", mine, "--trace", trace);
+assertFalse(Files.readString(trace).contains(project.toString()));
         var mail = Files.createDirectories(folder.resolve("mail/inbox"));
         assertSucceeds("trace", Files.move(trace, mail.resolve("a.itf.json")));
     }
