@@ -171,7 +171,17 @@ public final class CounterexamplesViewModel {
                 _ -> callback.accept(Optional.empty()));
     }
 
-    private void onCompilation(CompilationState state) {
+    /// Passes on [#traces] or, if there are none, the newest counterexample of an earlier
+/// version. Does nothing while replays are pending.
+public void withTraces(Consumer<List<DisplayedTrace>> callback) {
+var kept = entries.get();
+if (kept.isEmpty() || kept.stream().anyMatch(it -> it.replay().equals(KeptCounterexample.PENDING))) { return; }
+if (traces().isEmpty()) {
+withTrace(kept.getFirst(), trace -> trace.map(List::of).ifPresent(callback));
+} else { callback.accept(traces()); }
+}
+
+private void onCompilation(CompilationState state) {
         if (state instanceof CompilationState.LoadFailed) {
             markNotReplayed(Replay.withoutTrace("not replayed: the model has errors"));
         } else if (state instanceof CompilationState.Ready(var version)) {
@@ -192,7 +202,7 @@ public final class CounterexamplesViewModel {
 
     private void loadStored(Loaded version) {
         var isStillOpen = job.isRunStillCurrent();
-        store.load(
+        store.loadFromAnyBuild(
                 version,
                 SavedList.class,
                 stored -> {

@@ -111,6 +111,8 @@ public class WindowState {
         claims.evidenceProperty().subscribe(searchResults::applyEvidence);
         claims.rowsProperty().subscribe(this::keepCounterexamples);
         currentPage.subscribe(_ -> setMayLeaveEditor(false));
+currentPage.subscribe(_ -> fillEmptyTracePage());
+counterexamples.entriesProperty().subscribe(_ -> fillEmptyTracePage());
         cluster.phaseProperty()
                 .subscribe(phase -> {
                     if (phase == ClusterViewModel.Phase.STARTING) {
@@ -330,7 +332,18 @@ public class WindowState {
         }
     }
 
-    private void onResultRestored() {
+    /// Shows the kept counterexamples, which outlive the verdicts of their searches.
+private void fillEmptyTracePage() {
+if (needsTrace()) {
+counterexamples.withTraces(kept -> { if (needsTrace()) { trace.showTraces(kept); } });
+}
+}
+
+private boolean needsTrace() {
+return currentPage.get() == Page.TRACE && trace.displayedTraceProperty().get().isEmpty() && !searchRun.isRunning().get() && !explore.bugHuntModeProperty().get();
+}
+
+private void onResultRestored() {
         searchResults.applyEvidence(claims.evidenceProperty().get());
         if (trace.displayedTraceProperty().get().isEmpty()) {
             trace.showTraces(searchResults.tracesProperty().get());

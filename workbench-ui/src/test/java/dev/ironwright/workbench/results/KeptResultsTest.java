@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.results;
 
+import dev.ironwright.workbench.run.RunState;
+
 import static dev.ironwright.workbench.fixtures.Payments.ASSUMING;
 import static dev.ironwright.workbench.fixtures.Payments.FIXED;
 import static dev.ironwright.workbench.fixtures.Payments.SOURCE;
@@ -60,8 +62,10 @@ class KeptResultsTest {
         assertEquals(Severity.NEUTRAL, banner().severity());
         assertEquals("In the saved model: " + STOPPED, banner().detailText());
 
-        restart();
-        assertEquals(List.of(STOPPED), messages());
+        restart(); assertEquals(List.of(STOPPED), messages());
+window.pageProperty().set(Page.TRACE);
+settle();
+assertTrue(window.traceFiles().canSaveTrace().get());
         window.counterexamples().withTrace(entry(), it -> window.openTrace(it.orElseThrow()));
         settle();
         assertEquals(
@@ -72,8 +76,21 @@ class KeptResultsTest {
         assertEquals(List.of(), messages());
     }
 
-    @Test
-    void replayFollowsRenamedAndAddedDeclarations() throws IOException {
+    /// Release 0.2.0 wrote these files.
+@Test void upgradeKeepsTheCounterexampleButNotTheVerdict() throws IOException {
+var results = Files.createDirectory(settingsFolder.resolve("results"));
+try (var released = Files.list(Path.of("src/test/resources/released-results"))) {
+for (var file : released.toList()) { Files.copy(file, results.resolve(file.getFileName())); }
+}
+restart("vr-state-transfer:truncates-early");
+assertEquals(List.of("still violates CommittedAgree"), messages());
+assertFalse(window.searchRun().stateProperty().get() instanceof RunState.Restored);
+window.pageProperty().set(Page.TRACE);
+assertEquals(19, window.trace().displayedTraceProperty().get().orElseThrow().trace().length());
+assertTrue(window.traceFiles().canSaveTrace().get());
+}
+
+@Test void replayFollowsRenamedAndAddedDeclarations() throws IOException {
         check(SOURCE);
         var renamed =
                 SOURCE.replace("total", "sum")

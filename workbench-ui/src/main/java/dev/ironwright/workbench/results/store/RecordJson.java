@@ -1,5 +1,12 @@
 package dev.ironwright.workbench.results.store;
 
+import com.google.common.collect.Maps;
+import com.google.gson.stream.JsonToken;
+import dev.ironwright.invariants.report.TraceEvent;
+import dev.ironwright.invariants.report.ValueTree;
+import java.util.Map;
+import dev.ironwright.invariants.report.TraceEvent;
+
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
@@ -25,7 +32,12 @@ import java.util.stream.Stream;
 /// Maps records to JSON by their declared types. A file can select only among the permitted
 /// subtypes of a sealed interface, and every record is created by its constructor.
 final class RecordJson implements TypeAdapterFactory {
-    static final Gson GSON =
+    /// Version 1 of the format stored an index into these lists, so they must never change.
+private static final Map<Class<?>, List<String>> VERSION_1_NAMES = Map.of(
+TraceEvent.class, List.of("ActionStep", "PacketDrop", "EnvironmentEvent", "UnrecordedStep"),
+ValueTree.class, List.of("BooleanValue", "WholeNumber", "Text", "RecordFields", "Variant", "Sequence", "Tuple", "ElementSet", "SortedMapValue", "Opaque"));
+
+static final Gson GSON =
             new GsonBuilder()
                     .registerTypeAdapterFactory(new RecordJson())
                     .addReflectionAccessFilter(
@@ -59,7 +71,7 @@ final class RecordJson implements TypeAdapterFactory {
                     new Converted<Duration, String>(
                             gson.getAdapter(String.class), Duration::toString, Duration::parse);
         } else if (rawType.isInterface() && rawType.isSealed()) {
-            adapter = new Tagged(gson, subtypesOf(rawType).toList());
+            adapter = new Tagged(gson, rawType);
         }
         return (TypeAdapter<T>) adapter;
     }
@@ -94,23 +106,25 @@ final class RecordJson implements TypeAdapterFactory {
         }
     }
 
-    /// Stores a value of a sealed interface as the index of its subtype, followed by its fields.
+    /// Stores a value of a sealed interface as its simple class name, followed by its fields.
     private static final class Tagged extends TypeAdapter<Object> {
         private final Gson gson;
-        private final List<Class<?>> subtypes;
+        private final Map<String, Class<?>> subtypesByName;
+private final List<String> version1Names;
 
-        Tagged(Gson gson, List<Class<?>> subtypes) {
-            this.gson = gson;
-            this.subtypes = subtypes;
+Tagged(Gson gson, Class<?> type) {
+this.gson = gson;
+subtypesByName = Maps.uniqueIndex(subtypesOf(type).distinct().toList(), Class::getSimpleName);
+version1Names = VERSION_1_NAMES.getOrDefault(type, List.of());
         }
 
         @Override
         public void write(JsonWriter out, Object value) throws IOException {
-            int index = subtypes.indexOf(value.getClass());
-            if (index < 0) {
+            var name = value.getClass().getSimpleName();
+if (!subtypesByName.containsKey(name)) {
                 throw new JsonParseException("cannot store " + value.getClass());
             }
-            out.beginArray().value(index);
+            out.beginArray().value(name);
             gson.toJson(value, value.getClass(), out);
             out.endArray();
         }
@@ -118,7 +132,10 @@ final class RecordJson implements TypeAdapterFactory {
         @Override
         public Object read(JsonReader in) throws IOException {
             in.beginArray();
-            Object value = gson.getAdapter(subtypes.get(in.nextInt())).read(in);
+            var name = in.peek() == JsonToken.NUMBER ? version1Names.get(in.nextInt()) : in.nextString();
+var subtype = subtypesByName.get(name);
+if (subtype == null) { throw new JsonParseException("unknown type " + name); }
+Object value = gson.getAdapter(subtype).read(in);
             in.endArray();
             return value;
         }

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.results.store;
 
+import java.util.regex.Pattern;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
@@ -20,21 +22,30 @@ import java.util.zip.GZIPOutputStream;
 /// A folder of bounded size with one compressed file for each key. Files are replaced
 /// atomically, so windows need no lock: the last writer wins. The gzip checksum detects damage.
 ///
-/// @param build identifies the program. The files of any other build are ignored
+/// @param build identifies the running program
 record ResultFiles(Path folder, String build, long maxFolderBytes) {
-    private static final int FORMAT_VERSION = 1;
+    private static final int FORMAT_VERSION = 2;
     private static final int MAX_TEXT_BYTES = 32 << 20;
     private static final int BLOCK_BYTES = 4096;
 
     /// Returns the text, or empty if the file is missing, damaged or from another build.
     Optional<String> read(String key) {
+return readAfterHeader(key, Pattern.quote(headerOf(key)));
+}
+
+/// Returns the text, or empty if the file is missing, damaged or in a later format.
+Optional<String> readFromAnyBuild(String key) {
+return readAfterHeader(key, "ironwright-results [1-%s] \\S+ %s\n".formatted(FORMAT_VERSION, digest(key)));
+}
+
+private Optional<String> readAfterHeader(String key, String headerPattern) {
         try (var file = Files.newInputStream(fileOf(key));
                 var content = new GZIPInputStream(file)) {
             var text = new String(content.readNBytes(MAX_TEXT_BYTES), UTF_8);
-            var header = headerOf(key);
+            var header = Pattern.compile(headerPattern).matcher(text);
             boolean isComplete = content.read() < 0; // Reaching the end verifies the checksum.
-            return isComplete && text.startsWith(header)
-                    ? Optional.of(text.substring(header.length()))
+            return isComplete && header.lookingAt()
+                    ? Optional.of(text.substring(header.end()))
                     : Optional.empty();
         } catch (IOException _) {
             return Optional.empty();
@@ -85,7 +96,7 @@ record ResultFiles(Path folder, String build, long maxFolderBytes) {
     }
 
     private String headerOf(String key) {
-        return "ironwright-results %d %s %s\n".formatted(FORMAT_VERSION, build, digest(key));
+        return "ironwright-results %s %s %s\n".formatted(FORMAT_VERSION, build, digest(key));
     }
 
     Path fileOf(String key) {

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.results.store;
 
+import java.util.function.Function;
+
 import com.google.common.collect.MapMaker;
 import com.google.common.util.concurrent.MoreExecutors;
 
@@ -129,13 +131,23 @@ public final class ResultStore {
     /// is empty if its file is missing, damaged or from another build of Ironwright.
     public <T extends Record> void load(
             Loaded model, Class<T> type, Consumer<Optional<Stored<T>>> onLoaded) {
+read(model, type, key -> files().read(key), onLoaded);
+}
+
+/// Like [#load], for a value that the caller verifies again. The names of its type, of the
+/// sealed types' cases in it and of all components are then a released format.
+public <T extends Record> void loadFromAnyBuild(Loaded model, Class<T> type, Consumer<Optional<Stored<T>>> onLoaded) {
+read(model, type, key -> files().readFromAnyBuild(key), onLoaded);
+}
+
+private <T> void read(Loaded model, Class<T> type, Function<String, Optional<String>> readText, Consumer<Optional<Stored<T>>> onLoaded) {
         var origin = origins.get(model);
         if (origin == null || folder.isEmpty()) {
             onLoaded.accept(Optional.empty());
             return;
         }
         queue.submit(
-                () -> files().read(origin.keyOf(type)).map(text -> parse(text, type, origin)),
+                () -> readText.apply(origin.keyOf(type)).map(text -> parse(text, type, origin)),
                 onLoaded,
                 _ -> onLoaded.accept(Optional.empty()));
     }
