@@ -110,6 +110,7 @@ public class WindowState {
         source.setOnInputsChanged(this::markResultsOutdated);
         claims.evidenceProperty().subscribe(searchResults::applyEvidence);
         claims.rowsProperty().subscribe(this::keepCounterexamples);
+claims.rowsProperty().map(rows -> rows.stream().anyMatch(ClaimRow::isBeingChecked)).subscribe(isChecking -> { if (isChecking) { form.store(); } });
         currentPage.subscribe(_ -> setMayLeaveEditor(false));
 currentPage.subscribe(_ -> fillEmptyTracePage());
 counterexamples.entriesProperty().subscribe(_ -> fillEmptyTracePage());
@@ -387,7 +388,8 @@ private void onResultRestored() {
         var result = searchRun.lastReportProperty().get().orElseThrow();
         var verdict = search.report().verdict();
         if (subject.prefixTrace().isEmpty()) {
-            claims.applyResult(subject, result);
+            form.store();
+claims.applyResult(subject, result);
         }
         boolean isCurrent = searchResults.isCompiledVersion(subject.loadedModel());
         searchResults.add(

@@ -234,8 +234,18 @@ assertTrue(window.traceFiles().canSaveTrace().get());
         assertEquals(holds, banner());
     }
 
-    @Test
-    void storedViolationHasItsTraceAndOutranksSmallerBounds() throws IOException {
+    @ParameterizedTest @ValueSource(booleans = {false, true})
+void resultAtTheBoundsOfAScenarioIsCurrentAfterARestart(boolean usesClaimsPage) throws IOException {
+Files.writeString(folder.resolve("Payment.java"), FIXED);
+var scenario = "Larger\n\nmodel: Payment.java\nset: limit=3\n";
+restart(Files.writeString(folder.resolve("larger.scenario"), scenario).toString());
+if (usesClaimsPage) { window.claimActions().checkAllClaims(); } else { search(); }
+restart();
+assertEquals("3", window.form().bounds().textsByBound().get("limit"));
+assertFalse(window.searchRun().resultOutdatedProperty().get());
+}
+
+@Test void storedViolationHasItsTraceAndOutranksSmallerBounds() throws IOException {
         check(SOURCE);
         restart();
         assertEquals(Severity.BAD, banner().severity());
