@@ -50,6 +50,7 @@ public final class SourceView extends VBox {
     private final Supplier<FindBar> lazyFindBar =
             Suppliers.memoize(() -> insertAboveEditor(new FindBar(this::currentEditor)));
     private final EditorActions actions;
+private final JumpHistory jumpHistory = new JumpHistory();
     private final BooleanBinding isEditable;
     private final CompletionPopup completionPopup = new CompletionPopup();
     private final DocumentationPopup documentationPopup = new DocumentationPopup();
@@ -94,6 +95,7 @@ public final class SourceView extends VBox {
                 .openFilesProperty()
                 .subscribe(openFiles -> editorsByFile.keySet().retainAll(openFiles));
         viewModel.displayedFileProperty().subscribe(this::showFile);
+viewModel.modelNameOrPathProperty().subscribe(_ -> jumpHistory.clear());
         viewModel.compilationStateProperty().subscribe(_ -> showVariant());
         viewModel.diagnosticsProperty().subscribe(_ -> editorsByFile.forEach(this::markProblems));
         Panes.addWhenShown(
@@ -163,7 +165,9 @@ public final class SourceView extends VBox {
         return menu;
     }
 
-    public EditorActions actions() {
+    public JumpHistory jumpHistory() { return jumpHistory; }
+
+public EditorActions actions() {
         return actions;
     }
 
@@ -212,7 +216,24 @@ public final class SourceView extends VBox {
         currentEditor().jumpTo(new JavaCodeEditor.Location(line, column));
     }
 
-    private void showDefinition(SymbolInfo.NamePosition position) {
+    /// Returns an action that restores the caret, even if edits have moved its line.
+private Runnable returnToCaret() {
+var file = displayedFile.orElseThrow();
+var codeArea = currentEditor().codeArea();
+var earlierLines = codeArea.getText().lines().toList();
+int line = codeArea.getCurrentParagraph() + 1;
+int column = codeArea.getCaretColumn() + 1;
+return () -> {
+var lines = file.textProperty().get().lines().toList();
+viewModel.showFile(file.name());
+if (displayedFile.filter(it -> it.name().equals(file.name())).isPresent()) {
+currentEditor().jumpTo(new MovedLines(earlierLines, lines).newLineOf(line), column);
+}
+};
+}
+
+private void showDefinition(SymbolInfo.NamePosition position) {
+jumpHistory.add(returnToCaret());
         viewModel.showFile(position.file().name());
         currentEditor().jumpToOffset(position.offset());
     }
