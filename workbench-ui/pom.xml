@@ -139,6 +139,13 @@
           <exclude>decisions/**</exclude>
         </excludes>
       </resource>
+      <resource>
+        <directory>../samples/tutorial</directory>
+        <targetPath>dev/ironwright/workbench/tutorial</targetPath>
+        <includes>
+          <include>Failover.java</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <!-- The window driver, for system tests that also need the launcher. -->

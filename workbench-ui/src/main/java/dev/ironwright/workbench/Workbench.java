@@ -1,5 +1,9 @@
 package dev.ironwright.workbench;
 
+import dev.ironwright.workbench.start.StartPage;
+import dev.ironwright.workbench.start.GuideBar;
+import dev.ironwright.workbench.start.GuideViewModel;
+
 import com.google.common.base.Suppliers;
 
 import dev.ironwright.workbench.commands.EditCommands;
@@ -13,7 +17,7 @@ import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ScaledPane;
 import dev.ironwright.workbench.controls.TextSelection;
 import dev.ironwright.workbench.library.LibraryView;
-import dev.ironwright.workbench.library.StartPage;
+
 import dev.ironwright.workbench.notices.NoticesView;
 import dev.ironwright.workbench.platform.DroppedFiles;
 import dev.ironwright.workbench.questions.ConfirmationDialogView;
@@ -315,7 +319,8 @@ public final class Workbench implements ViewCommands.WindowActions {
         var claimsPage = Suppliers.memoize(pageFactory::createClaimsPage);
         var implementationPage = Suppliers.memoize(pageFactory::createImplementationPage);
         var coursePanes = pageFactory.createCoursePanes();
-        var startPage = createStartPage(coursePanes.createLessonList());
+        var guide = new GuideViewModel(viewModel, choosers, this::hideLibraryUntilBrowsing);
+var startPage = createStartPage(guide, coursePanes.createLessonList());
         var modelPage = coursePanes.addLabPane(pageFactory.createModelPage(), this::hideLibrary);
         var pageStack = new StackPane();
         viewModel
@@ -346,6 +351,7 @@ public final class Workbench implements ViewCommands.WindowActions {
                     }
                 });
         VBox.setVgrow(pageStack, Priority.ALWAYS);
+pageStack.setMinHeight(0);
         var banner =
                 new WorkbenchBanner(viewModel, sourceView)
                         .createView(commands.modelCommands().generateCode());
@@ -363,7 +369,7 @@ public final class Workbench implements ViewCommands.WindowActions {
         viewModel.pageProperty().subscribe(updateBannerVisibility);
         isPresenting.subscribe(updateBannerVisibility);
         exportBanner.subscribe(_ -> updateBannerVisibility.run());
-        var centerPane = new VBox(banner, pageStack);
+        var centerPane = new VBox(banner, pageStack, new GuideBar(guide));
         centerPane.getStyleClass().add("middle");
         return centerPane;
     }
@@ -378,7 +384,7 @@ public final class Workbench implements ViewCommands.WindowActions {
         pageStack.getChildren().forEach(child -> Panes.setShown(child, child.equals(page)));
     }
 
-    private StartPage createStartPage(Node lessonList) {
+    private StartPage createStartPage(GuideViewModel guide, Node lessonList) {
         var fileCommands = commands.fileCommands();
         var newProtocolButton = fileCommands.newProtocol().createButton();
         newProtocolButton.setId("start-new");
@@ -391,11 +397,7 @@ public final class Workbench implements ViewCommands.WindowActions {
                         openButton,
                         fileCommands.openFolder().createButton(),
                         manualButton),
-                modelNameOrPath ->
-                        viewModel
-                                .switcher()
-                                .confirmDiscardingEdits(() -> exploreExample(modelNameOrPath)),
-                viewModel::open,
+                guide,
                 lessonList);
     }
 
@@ -404,14 +406,7 @@ public final class Workbench implements ViewCommands.WindowActions {
         mainSplitPane.getItems().remove(libraryView);
     }
 
-    /// Opens a model or built-in scenario on the Explore page, and hides the library to make room.
-    private void exploreExample(String modelNameOrPath) {
-        if (modelNameOrPath.contains("/")) {
-            viewModel.course().openLessonPart(modelNameOrPath, () -> {});
-        } else {
-            viewModel.switcher().openWithoutPrompt(modelNameOrPath);
-            viewModel.pageProperty().set(Page.EXPLORE);
-        }
+    private void hideLibraryUntilBrowsing() {
         if (mainSplitPane.getItems().contains(libraryView)) {
             isLibraryAutoHidden = true;
             toggleLibrary();

@@ -1,5 +1,10 @@
 package dev.ironwright.workbench.window;
 
+import static dev.ironwright.workbench.window.ExploreWindowTest.current;
+import dev.ironwright.workbench.controls.Panes;
+import javafx.scene.control.Labeled;
+import java.util.ArrayList;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -62,8 +67,65 @@ class StartPageWindowTest {
         }
     }
 
-    @Test
-    void openingAnExampleAsksBeforeDiscardingEdits(@TempDir Path folder) throws IOException {
+    @Test void paxosScenariosLeadToTheirEndWithoutBlankRows() {
+try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+var blankRows = watchForBlankRows(window);
+for (var name : List.of("vote-carried-over", "chosen-and-unknown", "duelling-proposers", "forgotten-vote")) {
+window.click("#example-paxos-" + name);
+window.until("the scenario", () -> window.shows("#next-slide"));
+while (Fx.call(() -> window.shows("#next-slide"))) { PartitionWindowTest.click(window, "#next-slide"); }
+assertEquals(List.of(), current(window).children());
+assertEquals(name.equals("forgotten-vote"), current(window).violatesClaim());
+window.click("#page-start");
+}
+assertEquals(List.of(), Fx.call(() -> List.copyOf(blankRows)));
+}
+}
+
+/// Collects the labels of Visited that any frame paints before they are laid out.
+private static List<String> watchForBlankRows(OpenWindow window) {
+var blankRows = new ArrayList<String>();
+Runnable inspect = () -> window.all(".visit-tree .step-index").stream().map(Labeled.class::cast).filter(label -> label.getWidth() == 0).forEach(label -> blankRows.add(label.getText()));
+Fx.run(() -> {
+var root = window.node(".workbench");
+root.getScene().addPreLayoutPulseListener(() -> Panes.runAfterLayout(root, inspect));
+});
+return blankRows;
+}
+
+@Test void smallExamplesLeadToAnExport(@TempDir Path folder) {
+try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+window.chooseFolder(folder);
+for (var name : List.of("lock", "two-phase-commit", "paxos")) {
+window.click("#example-" + name);
+new GuideReader(window).followAll();
+assertTrue(Files.exists(folder.resolve(name + "-generated/README.md")));
+window.click("#page-start");
+}
+}
+}
+
+@Test void tutorialLeadsToTheFixAndKeepsItWhenReopened(@TempDir Path folder) throws IOException {
+var copy = folder.resolve("failover");
+try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+var guide = new GuideReader(window);
+window.chooseFiles(copy, copy);
+window.click("#example-failover");
+guide.follow(1);
+guide.awaitInstruction(2);
+LaptopScreen.capture(window, "guide-counterexample");
+guide.follow(2);
+guide.awaitInstruction(3);
+window.click("#page-start");
+window.click("#example-failover");
+window.until("the guide", () -> window.shows(".guide"));
+assertTrue(Files.readString(copy.resolve("Failover.java")).contains("term <= self"));
+window.open("lock");
+assertFalse(Fx.call(() -> window.shows(".guide")));
+}
+}
+
+@Test void openingAnExampleAsksBeforeDiscardingEdits(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("Relay.java"), Relays.text());
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             window.screenshot("start-page-dark");

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.window;
 
+import javafx.scene.input.KeyCode;
+
 import static dev.ironwright.workbench.window.ExploreWindowTest.current;
 import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
 
@@ -17,26 +19,15 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 /// Commits a request, stops the leader and sees a new leader answer a second request, with at most
-/// ten mouse clicks from the start page.
+/// ten mouse clicks from the start page, by following the guide of each card.
 @Tag("integration")
 class ViewChangeWindowTest {
-    private static final String RUN = "#run-until-quiet";
+    
 
     @Test
     void ironRslChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            var request = "#host-client0 .action-SendRequest";
-            clickThrough(
-                    window,
-                    "iron-rsl",
-                    request,
-                    RUN,
-                    "#host-replica0 .host-stop",
-                    request,
-                    RUN,
-                    "#host-replica1 .host-timeout",
-                    "#host-replica2 .host-timeout",
-                    RUN);
+            followGuide(window, "iron-rsl");
             assertShows(window, "replica0", "STOPPED", "view 1.0");
             assertShows(window, "replica1", "LEADER", "view 1.1", "1 ✓");
             assertShows(window, "client0", "#1 answered", "#2 answered");
@@ -47,14 +38,7 @@ class ViewChangeWindowTest {
     @Test
     void viewstampedReplicationChangesPrimaryWithinTenClicks() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
-            clickThrough(
-                    window,
-                    "viewstamped-replication",
-                    RUN,
-                    "#host-replica0 .host-stop",
-                    "#host-client0 .action-AskNext",
-                    "#host-replica1 .host-timeout",
-                    RUN);
+            followGuide(window, "viewstamped-replication");
             assertShows(window, "replica0", "STOPPED", "view 0");
             assertShows(window, "replica1", "PRIMARY", "view 1", "#2 ✓");
             assertShows(window, "client0", "#1 reply sent", "#2 reply sent");
@@ -65,34 +49,24 @@ class ViewChangeWindowTest {
     @Test
     void raftChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            clickThrough(
-                    window,
-                    "raft",
-                    "#host-server0 .host-timeout",
-                    RUN,
-                    "#host-server0 .action-ClientRequest",
-                    RUN,
-                    "#host-server0 .host-stop",
-                    "#host-server1 .host-timeout",
-                    RUN,
-                    "#host-server1 .action-ClientRequest",
-                    RUN);
+            followGuide(window, "raft");
             assertShows(window, "server0", "STOPPED", "term 1", "1 x ✓");
             assertShows(window, "server1", "LEADER", "term 2", "1 x ✓", "2 y ✓");
             assertShows(window, "server2", "FOLLOWER", "2 y ✓");
+
+window.press(KeyCode.CONTROL, KeyCode.Z);
+new GuideReader(window).awaitInstruction(5);
+window.click("#close-guide");
+assertFalse(Fx.call(() -> window.shows(".guide")));
         }
     }
 
-    private static void clickThrough(OpenWindow window, String example, String... clicks) {
-        assertTrue(1 + clicks.length <= 10);
+    private static void followGuide(OpenWindow window, String example) {
         window.click("#example-" + example);
         window.until("the hosts", () -> window.shows(".host-card"));
         settle(window);
-        for (int i = 0; i < clicks.length; i++) {
-            window.click(clicks[i]);
-            settle(window);
-            window.screenshot("view-change-%s-%d".formatted(example, i + 2));
-        }
+        assertTrue(1 + new GuideReader(window).followAll() <= 10);
+window.screenshot("view-change-" + example);
         for (var state : current(window).pathFromRoot()) {
             assertEquals(List.of(), state.claimResults().orElseThrow().violations());
         }
