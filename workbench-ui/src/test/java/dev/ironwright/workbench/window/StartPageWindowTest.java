@@ -67,10 +67,14 @@ class StartPageWindowTest {
         }
     }
 
-    @Test void paxosScenariosLeadToTheirEndWithoutBlankRows() {
+    @Test void paxosBugLeadsToItsViolationWithoutBlankRows() { followPaxosScenarios("forgotten-vote"); }
+
+@Tag("long") @Test void otherPaxosScenariosLeadToTheirEnd() { followPaxosScenarios("vote-carried-over", "chosen-and-unknown", "duelling-proposers"); }
+
+private static void followPaxosScenarios(String... names) {
 try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
 var blankRows = watchForBlankRows(window);
-for (var name : List.of("vote-carried-over", "chosen-and-unknown", "duelling-proposers", "forgotten-vote")) {
+for (var name : names) {
 window.click("#example-paxos-" + name);
 window.until("the scenario", () -> window.shows("#next-slide"));
 while (Fx.call(() -> window.shows("#next-slide"))) { PartitionWindowTest.click(window, "#next-slide"); }
@@ -93,7 +97,7 @@ root.getScene().addPreLayoutPulseListener(() -> Panes.runAfterLayout(root, inspe
 return blankRows;
 }
 
-@Test void smallExamplesLeadToAnExport(@TempDir Path folder) {
+@Tag("long") @Test void smallExamplesLeadToAnExport(@TempDir Path folder) {
 try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
 window.chooseFolder(folder);
 for (var name : List.of("lock", "two-phase-commit", "paxos")) {
