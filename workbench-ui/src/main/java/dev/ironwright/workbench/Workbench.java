@@ -351,7 +351,7 @@ var startPage = createStartPage(guide, coursePanes.createLessonList());
                     }
                 });
         VBox.setVgrow(pageStack, Priority.ALWAYS);
-pageStack.setMinHeight(0);
+
         var banner =
                 new WorkbenchBanner(viewModel, sourceView)
                         .createView(commands.modelCommands().generateCode());

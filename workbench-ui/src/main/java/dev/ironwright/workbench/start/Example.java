@@ -20,17 +20,17 @@ TUTORIAL }
 record Section(String heading, String hint, List<Example> examples) {}
 
 private static final List<Example> VIEW_CHANGES = List.of(
-new Example(Kind.EXPLORATION, "iron-rsl", "IronRSL", "Replace the leader of IronFleet's Paxos", Guides.IRON_RSL),
+new Example(Kind.EXPLORATION, "iron-rsl", "IronRSL", "Replace IronFleet's Paxos leader", Guides.IRON_RSL),
 new Example(Kind.EXPLORATION, "viewstamped-replication", "Viewstamped Replication", "Let a backup become the primary", Guides.VIEWSTAMPED_REPLICATION),
-new Example(Kind.EXPLORATION, "raft", "Raft", "Elect a leader, and then its successor", Guides.RAFT),
+new Example(Kind.EXPLORATION, "raft", "Raft", "Elect a leader and its successor", Guides.RAFT),
 scenario("pbft/view-change", "PBFT", "Replace a Byzantine primary"),
 scenario("vr-state-transfer/lost-operation", "A published bug", "Lose a committed operation"));
 
 private static final List<Example> PAXOS = List.of(
-scenario("paxos/vote-carried-over", "Two ballots", "Why a proposer adopts an earlier vote"),
+scenario("paxos/vote-carried-over", "Two ballots", "Why a proposer adopts a vote"),
 scenario("paxos/chosen-and-unknown", "Chosen, but unknown", "Why choosing differs from learning"),
 scenario("paxos/duelling-proposers", "Duelling proposers", "Why progress needs a leader"),
-scenario("paxos/forgotten-vote", "A forgotten vote", "How a bug lets two values be chosen"),
+scenario("paxos/forgotten-vote", "A forgotten vote", "How a bug chooses two values"),
 new Example(Kind.SOURCE, "paxos", "The Paxos model", "Read and check the source", Guides.CHECK_AND_EXPORT));
 
 private static final List<Example> EXPORTS = List.of(
