@@ -1,9 +1,5 @@
 package dev.ironwright.launcher;
 
-import org.junit.jupiter.api.io.TempDirFactory;
-import org.junit.jupiter.api.extension.AnnotatedElementContext;
-import org.junit.jupiter.api.extension.ExtensionContext;
-
 import static dev.ironwright.launcher.DoorModel.assertSucceeds;
 import static dev.ironwright.launcher.DoorModel.run;
 
@@ -16,7 +12,10 @@ import dev.ironwright.invariants.itf.StoredPaths;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -67,20 +66,24 @@ class MovedFilesTest {
                 folder.resolve("b.scenario"));
         assertSucceeds("scenario", folder.resolve("b.scenario"));
         assertFalse(Files.readString(moved.resolve("a.scenario")).contains(folder.toString()));
-assertFalse(Files.readString(moved.resolve("a.itf.json")).contains(folder.toString()));
+        assertFalse(Files.readString(moved.resolve("a.itf.json")).contains(folder.toString()));
     }
 
     static final class InWorkingDirectory implements TempDirFactory {
-@Override public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension) throws IOException {
-return Files.createTempDirectory(Path.of("target").toAbsolutePath(), "project");
-}
-}
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            return Files.createTempDirectory(Path.of("target").toAbsolutePath(), "project");
+        }
+    }
 
-@Test void traceThatMovesAloneStillFindsItsModel(@TempDir(factory = InWorkingDirectory.class) Path project) throws IOException {
-var mine = DoorModel.writeTo(project.resolve("mine"));
+    @Test
+    void traceThatMovesAloneStillFindsItsModel(
+            @TempDir(factory = InWorkingDirectory.class) Path project) throws IOException {
+        var mine = DoorModel.writeTo(project.resolve("mine"));
         var trace = mine.resolve("a.itf.json");
         run("check", mine, "--trace", trace);
-assertFalse(Files.readString(trace).contains(project.toString()));
+        assertFalse(Files.readString(trace).contains(project.toString()));
         var mail = Files.createDirectories(folder.resolve("mail/inbox"));
         assertSucceeds("trace", Files.move(trace, mail.resolve("a.itf.json")));
     }

@@ -1,9 +1,5 @@
 package dev.ironwright.workbench;
 
-import dev.ironwright.workbench.start.StartPage;
-import dev.ironwright.workbench.start.GuideBar;
-import dev.ironwright.workbench.start.GuideViewModel;
-
 import com.google.common.base.Suppliers;
 
 import dev.ironwright.workbench.commands.EditCommands;
@@ -17,7 +13,6 @@ import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ScaledPane;
 import dev.ironwright.workbench.controls.TextSelection;
 import dev.ironwright.workbench.library.LibraryView;
-
 import dev.ironwright.workbench.notices.NoticesView;
 import dev.ironwright.workbench.platform.DroppedFiles;
 import dev.ironwright.workbench.questions.ConfirmationDialogView;
@@ -25,6 +20,9 @@ import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.source.EditorFocus;
 import dev.ironwright.workbench.source.SourceView;
+import dev.ironwright.workbench.start.GuideBar;
+import dev.ironwright.workbench.start.GuideViewModel;
+import dev.ironwright.workbench.start.StartPage;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Appearance;
 import dev.ironwright.workbench.theme.PopupScaling;
@@ -320,7 +318,7 @@ public final class Workbench implements ViewCommands.WindowActions {
         var implementationPage = Suppliers.memoize(pageFactory::createImplementationPage);
         var coursePanes = pageFactory.createCoursePanes();
         var guide = new GuideViewModel(viewModel, choosers, this::hideLibraryUntilBrowsing);
-var startPage = createStartPage(guide, coursePanes.createLessonList());
+        var startPage = createStartPage(guide, coursePanes.createLessonList());
         var modelPage = coursePanes.addLabPane(pageFactory.createModelPage(), this::hideLibrary);
         var pageStack = new StackPane();
         viewModel

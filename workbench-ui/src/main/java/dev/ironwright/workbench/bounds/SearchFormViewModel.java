@@ -68,15 +68,16 @@ public final class SearchFormViewModel {
                         claimSelection.validationErrorProperty(),
                         options.validationError());
         commandLine.subscribe((_, _) -> store());
-}
+    }
 
-/// Keeps the form across restarts. Edits do so at once, but a scenario's bounds should
-/// replace the user's only when a stored result depends on them.
-public void store() {
-if (isFormFilled) {
-storedForm().save(bounds.commandLineSettingsProperty().get(), ModelOptions.of(options));
-storedForm().saveSearch(options, claimSelection.deselectedNames());
-} }
+    /// Keeps the form across restarts. Edits do so at once, but a scenario's bounds should
+    /// replace the user's only when a stored result depends on them.
+    public void store() {
+        if (isFormFilled) {
+            storedForm().save(bounds.commandLineSettingsProperty().get(), ModelOptions.of(options));
+            storedForm().saveSearch(options, claimSelection.deselectedNames());
+        }
+    }
 
     private StoredForm storedForm() {
         return new StoredForm(settings, modelNameOrPath.getValue());

@@ -73,7 +73,8 @@ public final class EditCommands {
                 historyCommands,
                 clipboardCommands,
                 sourceCommands,
-                List.of(createDefinitionCommand(), createBackCommand()), codeCommands.assistanceCommands());
+                List.of(createDefinitionCommand(), createBackCommand()),
+                codeCommands.assistanceCommands());
     }
 
     List<List<Command>> menuSections(ViewCommands viewCommands) {
@@ -81,7 +82,8 @@ public final class EditCommands {
                 historyCommands,
                 clipboardCommands,
                 viewCommands.editCommands(),
-                List.of(createDefinitionCommand(), createBackCommand()), viewCommands.findCommands());
+                List.of(createDefinitionCommand(), createBackCommand()),
+                viewCommands.findCommands());
     }
 
     CodeCommands codeCommands() {
@@ -114,18 +116,25 @@ public final class EditCommands {
     }
 
     private Command createBackCommand() {
-var history = sourceView.jumpHistory();
-return new Command("Go back", Feather.ARROW_LEFT, List.of("Shift+F12"), codeCommands.isEditorShown().and(history.canGoBack()), history::goBack);
-}
+        var history = sourceView.jumpHistory();
+        return new Command(
+                "Go back",
+                Feather.ARROW_LEFT,
+                List.of("Shift+F12"),
+                codeCommands.isEditorShown().and(history.canGoBack()),
+                history::goBack);
+    }
 
-private void showInEditor(EditSourceEvent request) {
+    private void showInEditor(EditSourceEvent request) {
         workbench
                 .source()
                 .findOpenFile(request.file().name())
                 .ifPresentOrElse(
                         openFile -> {
-var origin = workbench.pageProperty().get();
-sourceView.jumpHistory().add(() -> workbench.pageProperty().set(origin));
+                            var origin = workbench.pageProperty().get();
+                            sourceView
+                                    .jumpHistory()
+                                    .add(() -> workbench.pageProperty().set(origin));
                             workbench.pageProperty().set(Page.MODEL);
                             sourceView.jumpToMovedLine(openFile, request.file(), request.line());
                         },

@@ -246,9 +246,9 @@ final class ExplorationTreeView extends VBox {
         if (rowIndex >= 0
                 && treeView.lookup(".virtual-flow") instanceof VirtualFlow<?> virtualFlow) {
             virtualFlow.scrollTo(rowIndex);
-// This frame's layout is over, so the refilled cells would be painted blank.
-virtualFlow.applyCss();
-virtualFlow.layout();
+            // This frame's layout is over, so the refilled cells would be painted blank.
+            virtualFlow.applyCss();
+            virtualFlow.layout();
         }
     }
 

@@ -172,16 +172,21 @@ public final class CounterexamplesViewModel {
     }
 
     /// Passes on [#traces] or, if there are none, the newest counterexample of an earlier
-/// version. Does nothing while replays are pending.
-public void withTraces(Consumer<List<DisplayedTrace>> callback) {
-var kept = entries.get();
-if (kept.isEmpty() || kept.stream().anyMatch(it -> it.replay().equals(KeptCounterexample.PENDING))) { return; }
-if (traces().isEmpty()) {
-withTrace(kept.getFirst(), trace -> trace.map(List::of).ifPresent(callback));
-} else { callback.accept(traces()); }
-}
+    /// version. Does nothing while replays are pending.
+    public void withTraces(Consumer<List<DisplayedTrace>> callback) {
+        var kept = entries.get();
+        if (kept.isEmpty()
+                || kept.stream().anyMatch(it -> it.replay().equals(KeptCounterexample.PENDING))) {
+            return;
+        }
+        if (traces().isEmpty()) {
+            withTrace(kept.getFirst(), trace -> trace.map(List::of).ifPresent(callback));
+        } else {
+            callback.accept(traces());
+        }
+    }
 
-private void onCompilation(CompilationState state) {
+    private void onCompilation(CompilationState state) {
         if (state instanceof CompilationState.LoadFailed) {
             markNotReplayed(Replay.withoutTrace("not replayed: the model has errors"));
         } else if (state instanceof CompilationState.Ready(var version)) {

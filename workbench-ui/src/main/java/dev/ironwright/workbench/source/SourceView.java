@@ -50,7 +50,7 @@ public final class SourceView extends VBox {
     private final Supplier<FindBar> lazyFindBar =
             Suppliers.memoize(() -> insertAboveEditor(new FindBar(this::currentEditor)));
     private final EditorActions actions;
-private final JumpHistory jumpHistory = new JumpHistory();
+    private final JumpHistory jumpHistory = new JumpHistory();
     private final BooleanBinding isEditable;
     private final CompletionPopup completionPopup = new CompletionPopup();
     private final DocumentationPopup documentationPopup = new DocumentationPopup();
@@ -95,7 +95,7 @@ private final JumpHistory jumpHistory = new JumpHistory();
                 .openFilesProperty()
                 .subscribe(openFiles -> editorsByFile.keySet().retainAll(openFiles));
         viewModel.displayedFileProperty().subscribe(this::showFile);
-viewModel.modelNameOrPathProperty().subscribe(_ -> jumpHistory.clear());
+        viewModel.modelNameOrPathProperty().subscribe(_ -> jumpHistory.clear());
         viewModel.compilationStateProperty().subscribe(_ -> showVariant());
         viewModel.diagnosticsProperty().subscribe(_ -> editorsByFile.forEach(this::markProblems));
         Panes.addWhenShown(
@@ -165,9 +165,11 @@ viewModel.modelNameOrPathProperty().subscribe(_ -> jumpHistory.clear());
         return menu;
     }
 
-    public JumpHistory jumpHistory() { return jumpHistory; }
+    public JumpHistory jumpHistory() {
+        return jumpHistory;
+    }
 
-public EditorActions actions() {
+    public EditorActions actions() {
         return actions;
     }
 
@@ -217,23 +219,23 @@ public EditorActions actions() {
     }
 
     /// Returns an action that restores the caret, even if edits have moved its line.
-private Runnable returnToCaret() {
-var file = displayedFile.orElseThrow();
-var codeArea = currentEditor().codeArea();
-var earlierLines = codeArea.getText().lines().toList();
-int line = codeArea.getCurrentParagraph() + 1;
-int column = codeArea.getCaretColumn() + 1;
-return () -> {
-var lines = file.textProperty().get().lines().toList();
-viewModel.showFile(file.name());
-if (displayedFile.filter(it -> it.name().equals(file.name())).isPresent()) {
-currentEditor().jumpTo(new MovedLines(earlierLines, lines).newLineOf(line), column);
-}
-};
-}
+    private Runnable returnToCaret() {
+        var file = displayedFile.orElseThrow();
+        var codeArea = currentEditor().codeArea();
+        var earlierLines = codeArea.getText().lines().toList();
+        int line = codeArea.getCurrentParagraph() + 1;
+        int column = codeArea.getCaretColumn() + 1;
+        return () -> {
+            var lines = file.textProperty().get().lines().toList();
+            viewModel.showFile(file.name());
+            if (displayedFile.filter(it -> it.name().equals(file.name())).isPresent()) {
+                currentEditor().jumpTo(new MovedLines(earlierLines, lines).newLineOf(line), column);
+            }
+        };
+    }
 
-private void showDefinition(SymbolInfo.NamePosition position) {
-jumpHistory.add(returnToCaret());
+    private void showDefinition(SymbolInfo.NamePosition position) {
+        jumpHistory.add(returnToCaret());
         viewModel.showFile(position.file().name());
         currentEditor().jumpToOffset(position.offset());
     }

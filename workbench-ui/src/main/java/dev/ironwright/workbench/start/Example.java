@@ -7,43 +7,103 @@ import java.util.List;
 /// @param name the built-in model or scenario, or the name of the tutorial
 /// @param guide empty for a scenario, which has its own notes
 record Example(Kind kind, String name, String title, String description, List<Instruction> guide) {
-enum Kind {
-/// A built-in model, opened on the Explore page.
-EXPLORATION,
-SCENARIO,
-/// A built-in model, opened in the editor.
-SOURCE,
-/// The user's own copy of the failover tutorial's model.
-TUTORIAL }
+    enum Kind {
+        /// A built-in model, opened on the Explore page.
+        EXPLORATION,
+        SCENARIO,
+        /// A built-in model, opened in the editor.
+        SOURCE,
+        /// The user's own copy of the failover tutorial's model.
+        TUTORIAL
+    }
 
-/// One of the product's uses, with its cards.
-record Section(String heading, String hint, List<Example> examples) {}
+    /// One of the product's uses, with its cards.
+    record Section(String heading, String hint, List<Example> examples) {}
 
-private static final List<Example> VIEW_CHANGES = List.of(
-new Example(Kind.EXPLORATION, "iron-rsl", "IronRSL", "Replace IronFleet's Paxos leader", Guides.IRON_RSL),
-new Example(Kind.EXPLORATION, "viewstamped-replication", "Viewstamped Replication", "Let a backup become the primary", Guides.VIEWSTAMPED_REPLICATION),
-new Example(Kind.EXPLORATION, "raft", "Raft", "Elect a leader and its successor", Guides.RAFT),
-scenario("pbft/view-change", "PBFT", "Replace a Byzantine primary"),
-scenario("vr-state-transfer/lost-operation", "A published bug", "Lose a committed operation"));
+    private static final List<Example> VIEW_CHANGES =
+            List.of(
+                    new Example(
+                            Kind.EXPLORATION,
+                            "iron-rsl",
+                            "IronRSL",
+                            "Replace IronFleet's Paxos leader",
+                            Guides.IRON_RSL),
+                    new Example(
+                            Kind.EXPLORATION,
+                            "viewstamped-replication",
+                            "Viewstamped Replication",
+                            "Let a backup become the primary",
+                            Guides.VIEWSTAMPED_REPLICATION),
+                    new Example(
+                            Kind.EXPLORATION,
+                            "raft",
+                            "Raft",
+                            "Elect a leader and its successor",
+                            Guides.RAFT),
+                    scenario("pbft/view-change", "PBFT", "Replace a Byzantine primary"),
+                    scenario(
+                            "vr-state-transfer/lost-operation",
+                            "A published bug",
+                            "Lose a committed operation"));
 
-private static final List<Example> PAXOS = List.of(
-scenario("paxos/vote-carried-over", "Two ballots", "Why a proposer adopts a vote"),
-scenario("paxos/chosen-and-unknown", "Chosen, but unknown", "Why choosing differs from learning"),
-scenario("paxos/duelling-proposers", "Duelling proposers", "Why progress needs a leader"),
-scenario("paxos/forgotten-vote", "A forgotten vote", "How a bug chooses two values"),
-new Example(Kind.SOURCE, "paxos", "The Paxos model", "Read and check the source", Guides.CHECK_AND_EXPORT));
+    private static final List<Example> PAXOS =
+            List.of(
+                    scenario(
+                            "paxos/vote-carried-over",
+                            "Two ballots",
+                            "Why a proposer adopts a vote"),
+                    scenario(
+                            "paxos/chosen-and-unknown",
+                            "Chosen, but unknown",
+                            "Why choosing differs from learning"),
+                    scenario(
+                            "paxos/duelling-proposers",
+                            "Duelling proposers",
+                            "Why progress needs a leader"),
+                    scenario(
+                            "paxos/forgotten-vote",
+                            "A forgotten vote",
+                            "How a bug chooses two values"),
+                    new Example(
+                            Kind.SOURCE,
+                            "paxos",
+                            "The Paxos model",
+                            "Read and check the source",
+                            Guides.CHECK_AND_EXPORT));
 
-private static final List<Example> EXPORTS = List.of(
-new Example(Kind.TUTORIAL, "failover", "From a bug to a proof", "Fix your own copy of a faulty leader election, prove it, and export its servers", Guides.FAILOVER),
-new Example(Kind.SOURCE, "lock", "Lock", "Check and export a distributed lock with only two actions", Guides.CHECK_AND_EXPORT),
-new Example(Kind.SOURCE, "two-phase-commit", "Two-phase commit", "Check that participants never disagree, and export the protocol", Guides.CHECK_AND_EXPORT));
+    private static final List<Example> EXPORTS =
+            List.of(
+                    new Example(
+                            Kind.TUTORIAL,
+                            "failover",
+                            "From a bug to a proof",
+                            "Fix your own copy of a faulty leader election, prove it, and export"
+                                    + " its servers",
+                            Guides.FAILOVER),
+                    new Example(
+                            Kind.SOURCE,
+                            "lock",
+                            "Lock",
+                            "Check and export a distributed lock with only two actions",
+                            Guides.CHECK_AND_EXPORT),
+                    new Example(
+                            Kind.SOURCE,
+                            "two-phase-commit",
+                            "Two-phase commit",
+                            "Check that participants never disagree, and export the protocol",
+                            Guides.CHECK_AND_EXPORT));
 
-static final List<Section> SECTIONS = List.of(
-new Section("Explore a view change", "Watch a new leader take over.", VIEW_CHANGES),
-new Section("Teach Paxos", "Follow an execution, step by step.", PAXOS),
-new Section("Export a verified model", "Turn a small model into Java servers.", EXPORTS));
+    static final List<Section> SECTIONS =
+            List.of(
+                    new Section(
+                            "Explore a view change", "Watch a new leader take over.", VIEW_CHANGES),
+                    new Section("Teach Paxos", "Follow an execution, step by step.", PAXOS),
+                    new Section(
+                            "Export a verified model",
+                            "Turn a small model into Java servers.",
+                            EXPORTS));
 
-private static Example scenario(String name, String title, String description) {
-return new Example(Kind.SCENARIO, name, title, description, List.of());
-}
+    private static Example scenario(String name, String title, String description) {
+        return new Example(Kind.SCENARIO, name, title, description, List.of());
+    }
 }

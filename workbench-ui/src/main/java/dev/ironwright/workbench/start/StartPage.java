@@ -14,7 +14,6 @@ import javafx.scene.layout.VBox;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
 
 /// The page shown before a model is open, with New, Open, examples and the course.
 public final class StartPage extends ScrollPane {
@@ -25,8 +24,8 @@ public final class StartPage extends ScrollPane {
     ///
     /// @param actionButtons the buttons above the examples
     public StartPage(List<Button> actionButtons, GuideViewModel guide, Node lessonList) {
-var sections = new HBox(16);
-Example.SECTIONS.forEach(it -> sections.getChildren().add(createSection(it, guide::open)));
+        var sections = new HBox(16);
+        Example.SECTIONS.forEach(it -> sections.getChildren().add(createSection(it, guide::open)));
         var buttonPane = new FlowPane(8, 8);
         buttonPane.getChildren().addAll(actionButtons);
         var titleBox =
@@ -36,12 +35,7 @@ Example.SECTIONS.forEach(it -> sections.getChildren().add(createSection(it, guid
                         styledLabel(
                                 "Check, prove and export distributed protocols written in Java",
                                 "quiet"));
-        var contentColumn =
-                new VBox(
-                        titleBox,
-                        buttonPane,
-                        sections,
-                        lessonList);
+        var contentColumn = new VBox(titleBox, buttonPane, sections, lessonList);
         contentColumn.getStyleClass().add("start-column");
         contentColumn.setMaxSize(MAX_WIDTH, USE_PREF_SIZE);
         contentColumn.setMinHeight(USE_PREF_SIZE);
@@ -52,17 +46,21 @@ Example.SECTIONS.forEach(it -> sections.getChildren().add(createSection(it, guid
     }
 
     private static VBox createSection(Example.Section section, Consumer<Example> onOpen) {
-var header = new VBox(2, styledLabel(section.heading(), "start-heading"), styledLabel(section.hint(), "quiet"));
-var column = new VBox(6, header);
-section.examples().forEach(it -> column.getChildren().add(createExampleCard(it, onOpen)));
-// All columns get the same width.
-column.setMinWidth(0);
-column.setPrefWidth(0);
-HBox.setHgrow(column, Priority.ALWAYS);
-return column;
-}
+        var header =
+                new VBox(
+                        2,
+                        styledLabel(section.heading(), "start-heading"),
+                        styledLabel(section.hint(), "quiet"));
+        var column = new VBox(6, header);
+        section.examples().forEach(it -> column.getChildren().add(createExampleCard(it, onOpen)));
+        // All columns get the same width.
+        column.setMinWidth(0);
+        column.setPrefWidth(0);
+        HBox.setHgrow(column, Priority.ALWAYS);
+        return column;
+    }
 
-private static Button createExampleCard(Example example, Consumer<Example> onOpen) {
+    private static Button createExampleCard(Example example, Consumer<Example> onOpen) {
         var descriptionLabel = styledLabel(example.description(), "quiet");
         descriptionLabel.setWrapText(true);
         var cardContent =
@@ -74,8 +72,8 @@ private static Button createExampleCard(Example example, Consumer<Example> onOpe
         cardButton.setAlignment(Pos.TOP_LEFT);
         cardButton.setAccessibleHelp(example.description());
         cardButton.setOnAction(_ -> onOpen.accept(example));
-cardButton.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
-VBox.setVgrow(cardButton, Priority.ALWAYS);
+        cardButton.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
+        VBox.setVgrow(cardButton, Priority.ALWAYS);
         return cardButton;
     }
 

@@ -110,10 +110,16 @@ public class WindowState {
         source.setOnInputsChanged(this::markResultsOutdated);
         claims.evidenceProperty().subscribe(searchResults::applyEvidence);
         claims.rowsProperty().subscribe(this::keepCounterexamples);
-claims.rowsProperty().map(rows -> rows.stream().anyMatch(ClaimRow::isBeingChecked)).subscribe(isChecking -> { if (isChecking) { form.store(); } });
+        claims.rowsProperty()
+                .map(rows -> rows.stream().anyMatch(ClaimRow::isBeingChecked))
+                .subscribe(isChecking -> {
+                    if (isChecking) {
+                        form.store();
+                    }
+                });
         currentPage.subscribe(_ -> setMayLeaveEditor(false));
-currentPage.subscribe(_ -> fillEmptyTracePage());
-counterexamples.entriesProperty().subscribe(_ -> fillEmptyTracePage());
+        currentPage.subscribe(_ -> fillEmptyTracePage());
+        counterexamples.entriesProperty().subscribe(_ -> fillEmptyTracePage());
         cluster.phaseProperty()
                 .subscribe(phase -> {
                     if (phase == ClusterViewModel.Phase.STARTING) {
@@ -334,17 +340,24 @@ counterexamples.entriesProperty().subscribe(_ -> fillEmptyTracePage());
     }
 
     /// Shows the kept counterexamples, which outlive the verdicts of their searches.
-private void fillEmptyTracePage() {
-if (needsTrace()) {
-counterexamples.withTraces(kept -> { if (needsTrace()) { trace.showTraces(kept); } });
-}
-}
+    private void fillEmptyTracePage() {
+        if (needsTrace()) {
+            counterexamples.withTraces(kept -> {
+                if (needsTrace()) {
+                    trace.showTraces(kept);
+                }
+            });
+        }
+    }
 
-private boolean needsTrace() {
-return currentPage.get() == Page.TRACE && trace.displayedTraceProperty().get().isEmpty() && !searchRun.isRunning().get() && !explore.bugHuntModeProperty().get();
-}
+    private boolean needsTrace() {
+        return currentPage.get() == Page.TRACE
+                && trace.displayedTraceProperty().get().isEmpty()
+                && !searchRun.isRunning().get()
+                && !explore.bugHuntModeProperty().get();
+    }
 
-private void onResultRestored() {
+    private void onResultRestored() {
         searchResults.applyEvidence(claims.evidenceProperty().get());
         if (trace.displayedTraceProperty().get().isEmpty()) {
             trace.showTraces(searchResults.tracesProperty().get());
@@ -389,7 +402,7 @@ private void onResultRestored() {
         var verdict = search.report().verdict();
         if (subject.prefixTrace().isEmpty()) {
             form.store();
-claims.applyResult(subject, result);
+            claims.applyResult(subject, result);
         }
         boolean isCurrent = searchResults.isCompiledVersion(subject.loadedModel());
         searchResults.add(

@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.explore;
 
-import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -11,6 +9,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.intervention.NetworkFaults;
 import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
@@ -90,8 +89,13 @@ class InjectedFaultsTest {
                 statusTexts().stream().filter("blocked until step 3"::equals).count(),
                 statusTexts()::toString);
         assertEquals(List.of("server0: CANDIDATE → LEADER"), currentNode().roleChanges());
-var withoutFaults = SequenceDiagramBuilder.of(currentNode().traceFromRoot(), explore.configuredModel().orElseThrow().instance());
-assertEquals(List.of("server0: FOLLOWER → CANDIDATE", "server0: CANDIDATE → LEADER"), withoutFaults.events().notes().stream().map(it -> it.text()).toList());
+        var withoutFaults =
+                SequenceDiagramBuilder.of(
+                        currentNode().traceFromRoot(),
+                        explore.configuredModel().orElseThrow().instance());
+        assertEquals(
+                List.of("server0: FOLLOWER → CANDIDATE", "server0: CANDIDATE → LEADER"),
+                withoutFaults.events().notes().stream().map(it -> it.text()).toList());
     }
 
     @Test
@@ -127,13 +131,21 @@ assertEquals(List.of("server0: FOLLOWER → CANDIDATE", "server0: CANDIDATE → 
                 arrow -> assertEquals("refused: has voted in this term", arrow.statusText()));
     }
 
-    @Test void onlyAPacketThatWasNeverAcceptableEndsInABar() {
-begin("raft");
-List.of(SERVER0, SERVER1, SERVER2).forEach(host -> run(() -> explore.playback().fireTimeout(host)));
-assertEquals(List.of("REFUSED: refused", "PENDING: not delivered"), diagram().arrows().stream().filter(arrow -> arrow.sendRow() == 2).map(arrow -> arrow.outcome() + ": " + arrow.status().briefText()).toList());
-}
+    @Test
+    void onlyAPacketThatWasNeverAcceptableEndsInABar() {
+        begin("raft");
+        List.of(SERVER0, SERVER1, SERVER2)
+                .forEach(host -> run(() -> explore.playback().fireTimeout(host)));
+        assertEquals(
+                List.of("REFUSED: refused", "PENDING: not delivered"),
+                diagram().arrows().stream()
+                        .filter(arrow -> arrow.sendRow() == 2)
+                        .map(arrow -> arrow.outcome() + ": " + arrow.status().briefText())
+                        .toList());
+    }
 
-@Test void packetRefusedBeforeAPartitionKeepsItsReasonWhenItIsDiscarded() {
+    @Test
+    void packetRefusedBeforeAPartitionKeepsItsReasonWhenItIsDiscarded() {
         begin("raft");
         List.of(SERVER0, SERVER1, SERVER2, SERVER1)
                 .forEach(host -> run(() -> explore.playback().fireTimeout(host)));
@@ -145,7 +157,11 @@ assertEquals(List.of("REFUSED: refused", "PENDING: not delivered"), diagram().ar
                         .filter(arrow -> arrow.sendRow() == 1)
                         .map(SequenceDiagram.Arrow::statusText)
                         .toList();
-        assertEquals(List.of("not delivered; refused from step 3: has voted in this term", "not delivered; refused from step 4: has voted in this term"), firstRequestStatuses);
+        assertEquals(
+                List.of(
+                        "not delivered; refused from step 3: has voted in this term",
+                        "not delivered; refused from step 4: has voted in this term"),
+                firstRequestStatuses);
         assertTrue(
                 statusTexts().contains("blocked, then dropped after step 6"),
                 statusTexts()::toString);

@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.results;
 
-import dev.ironwright.workbench.run.RunState;
-
 import static dev.ironwright.workbench.fixtures.Payments.ASSUMING;
 import static dev.ironwright.workbench.fixtures.Payments.FIXED;
 import static dev.ironwright.workbench.fixtures.Payments.SOURCE;
@@ -17,6 +15,7 @@ import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.Banner;
 import dev.ironwright.workbench.run.BannerViewModel;
+import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.FileSettings;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
@@ -62,10 +61,11 @@ class KeptResultsTest {
         assertEquals(Severity.NEUTRAL, banner().severity());
         assertEquals("In the saved model: " + STOPPED, banner().detailText());
 
-        restart(); assertEquals(List.of(STOPPED), messages());
-window.pageProperty().set(Page.TRACE);
-settle();
-assertTrue(window.traceFiles().canSaveTrace().get());
+        restart();
+        assertEquals(List.of(STOPPED), messages());
+        window.pageProperty().set(Page.TRACE);
+        settle();
+        assertTrue(window.traceFiles().canSaveTrace().get());
         window.counterexamples().withTrace(entry(), it -> window.openTrace(it.orElseThrow()));
         settle();
         assertEquals(
@@ -77,20 +77,25 @@ assertTrue(window.traceFiles().canSaveTrace().get());
     }
 
     /// Release 0.2.0 wrote these files.
-@Test void upgradeKeepsTheCounterexampleButNotTheVerdict() throws IOException {
-var results = Files.createDirectory(settingsFolder.resolve("results"));
-try (var released = Files.list(Path.of("src/test/resources/released-results"))) {
-for (var file : released.toList()) { Files.copy(file, results.resolve(file.getFileName())); }
-}
-restart("vr-state-transfer:truncates-early");
-assertEquals(List.of("still violates CommittedAgree"), messages());
-assertFalse(window.searchRun().stateProperty().get() instanceof RunState.Restored);
-window.pageProperty().set(Page.TRACE);
-assertEquals(19, window.trace().displayedTraceProperty().get().orElseThrow().trace().length());
-assertTrue(window.traceFiles().canSaveTrace().get());
-}
+    @Test
+    void upgradeKeepsTheCounterexampleButNotTheVerdict() throws IOException {
+        var results = Files.createDirectory(settingsFolder.resolve("results"));
+        try (var released = Files.list(Path.of("src/test/resources/released-results"))) {
+            for (var file : released.toList()) {
+                Files.copy(file, results.resolve(file.getFileName()));
+            }
+        }
+        restart("vr-state-transfer:truncates-early");
+        assertEquals(List.of("still violates CommittedAgree"), messages());
+        assertFalse(window.searchRun().stateProperty().get() instanceof RunState.Restored);
+        window.pageProperty().set(Page.TRACE);
+        assertEquals(
+                19, window.trace().displayedTraceProperty().get().orElseThrow().trace().length());
+        assertTrue(window.traceFiles().canSaveTrace().get());
+    }
 
-@Test void replayFollowsRenamedAndAddedDeclarations() throws IOException {
+    @Test
+    void replayFollowsRenamedAndAddedDeclarations() throws IOException {
         check(SOURCE);
         var renamed =
                 SOURCE.replace("total", "sum")
@@ -234,18 +239,25 @@ assertTrue(window.traceFiles().canSaveTrace().get());
         assertEquals(holds, banner());
     }
 
-    @ParameterizedTest @ValueSource(booleans = {false, true})
-void resultAtTheBoundsOfAScenarioIsCurrentAfterARestart(boolean usesClaimsPage) throws IOException {
-Files.writeString(folder.resolve("Payment.java"), FIXED);
-var scenario = "Larger\n\nmodel: Payment.java\nset: limit=3\n";
-restart(Files.writeString(folder.resolve("larger.scenario"), scenario).toString());
-if (usesClaimsPage) { window.claimActions().checkAllClaims(); } else { search(); }
-restart();
-assertEquals("3", window.form().bounds().textsByBound().get("limit"));
-assertFalse(window.searchRun().resultOutdatedProperty().get());
-}
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resultAtTheBoundsOfAScenarioIsCurrentAfterARestart(boolean usesClaimsPage)
+            throws IOException {
+        Files.writeString(folder.resolve("Payment.java"), FIXED);
+        var scenario = "Larger\n\nmodel: Payment.java\nset: limit=3\n";
+        restart(Files.writeString(folder.resolve("larger.scenario"), scenario).toString());
+        if (usesClaimsPage) {
+            window.claimActions().checkAllClaims();
+        } else {
+            search();
+        }
+        restart();
+        assertEquals("3", window.form().bounds().textsByBound().get("limit"));
+        assertFalse(window.searchRun().resultOutdatedProperty().get());
+    }
 
-@Test void storedViolationHasItsTraceAndOutranksSmallerBounds() throws IOException {
+    @Test
+    void storedViolationHasItsTraceAndOutranksSmallerBounds() throws IOException {
         check(SOURCE);
         restart();
         assertEquals(Severity.BAD, banner().severity());

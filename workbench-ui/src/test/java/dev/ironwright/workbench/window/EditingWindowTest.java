@@ -135,10 +135,10 @@ class EditingWindowTest {
             window.press(KeyCode.CONTROL, KeyCode.DIGIT3);
             window.screenshot("trace-edit-step");
             window.press(KeyCode.F12);
-assertCaretLine(window, "A runner takes the token");
+            assertCaretLine(window, "A runner takes the token");
 
-window.press(KeyCode.SHIFT, KeyCode.F12);
-window.awaitFocus(".trace");
+            window.press(KeyCode.SHIFT, KeyCode.F12);
+            window.awaitFocus(".trace");
             var stepCode = (CodeArea) Fx.call(() -> window.node(STEP_CODE));
             Fx.run(() -> {
                 int offset = stepCode.getText().indexOf("new Runner(true, in.");

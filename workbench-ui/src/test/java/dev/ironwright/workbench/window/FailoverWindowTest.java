@@ -42,10 +42,10 @@ class FailoverWindowTest {
     void claimIsViolatedAndThenProved() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
             var guide = new GuideReader(window);
-window.chooseFiles(folder.resolve("copy"));
-window.chooseFolder(folder);
-window.click("#example-failover");
-guide.follow(1);
+            window.chooseFiles(folder.resolve("copy"));
+            window.chooseFolder(folder);
+            window.click("#example-failover");
+            guide.follow(1);
             window.await(window.model().pageProperty(), Page.TRACE::equals);
             Fx.run(() -> window.model().trace().selectState(5));
             window.until(
@@ -65,21 +65,23 @@ guide.follow(1);
                                             ((CodeArea) it).getText().contains("Step grantVote(")));
 
             guide.follow(2);
-guide.follow(3);
-awaitVerdict(window, ClaimVerdict.PROVED);
-guide.follow(4);
-guide.awaitInstruction(5);
-var readme = Files.readAllLines(folder.resolve("failover-generated/README.md"));
-assertTrue(readme.stream().anyMatch(it -> it.matches("(?i).*OneLeader.*\\| \\**proved.*")), readme::toString);
-window.screenshot("guide-export");
-guide.follow(5);
-var leader = awaitLeader(window, "");
-window.click("#toggle-" + leader);
-awaitLeader(window, leader);
-window.click("#end-cluster");
-window.click("#close-guide");
+            guide.follow(3);
+            awaitVerdict(window, ClaimVerdict.PROVED);
+            guide.follow(4);
+            guide.awaitInstruction(5);
+            var readme = Files.readAllLines(folder.resolve("failover-generated/README.md"));
+            assertTrue(
+                    readme.stream().anyMatch(it -> it.matches("(?i).*OneLeader.*\\| \\**proved.*")),
+                    readme::toString);
+            window.screenshot("guide-export");
+            guide.follow(5);
+            var leader = awaitLeader(window, "");
+            window.click("#toggle-" + leader);
+            awaitLeader(window, leader);
+            window.click("#end-cluster");
+            window.click("#close-guide");
 
-window.click("#page-claims");
+            window.click("#page-claims");
             window.click("#insert-lemmas");
             window.until("the insertion", () -> window.shows(".inserted-lemma"));
             window.await(window.model().claims().evidenceProperty(), ClaimEvidence.NONE::equals);

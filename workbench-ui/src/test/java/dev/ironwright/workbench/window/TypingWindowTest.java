@@ -198,10 +198,10 @@ class TypingWindowTest {
         moveCaretAfter(".kno");
         window.press(KeyCode.F12);
         awaitCaretBefore("known) {}");
-window.press(KeyCode.SHIFT, KeyCode.F12);
-awaitCaretBefore("wn");
-window.press(KeyCode.F12);
-awaitCaretBefore("known) {}");
+        window.press(KeyCode.SHIFT, KeyCode.F12);
+        awaitCaretBefore("wn");
+        window.press(KeyCode.F12);
+        awaitCaretBefore("known) {}");
 
         window.press(KeyCode.CONTROL, KeyCode.PAGE_DOWN);
         controlClick("Join.");

@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.window;
 
-import javafx.scene.input.KeyCode;
-
 import static dev.ironwright.workbench.window.ExploreWindowTest.current;
 import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
 
@@ -12,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +21,6 @@ import java.util.List;
 /// ten mouse clicks from the start page, by following the guide of each card.
 @Tag("integration")
 class ViewChangeWindowTest {
-    
 
     @Test
     void ironRslChangesLeaderWithinTenClicks() {
@@ -54,10 +52,10 @@ class ViewChangeWindowTest {
             assertShows(window, "server1", "LEADER", "term 2", "1 x ✓", "2 y ✓");
             assertShows(window, "server2", "FOLLOWER", "2 y ✓");
 
-window.press(KeyCode.CONTROL, KeyCode.Z);
-new GuideReader(window).awaitInstruction(5);
-window.click("#close-guide");
-assertFalse(Fx.call(() -> window.shows(".guide")));
+            window.press(KeyCode.CONTROL, KeyCode.Z);
+            new GuideReader(window).awaitInstruction(5);
+            window.click("#close-guide");
+            assertFalse(Fx.call(() -> window.shows(".guide")));
         }
     }
 
@@ -66,7 +64,7 @@ assertFalse(Fx.call(() -> window.shows(".guide")));
         window.until("the hosts", () -> window.shows(".host-card"));
         settle(window);
         assertTrue(1 + new GuideReader(window).followAll() <= 10);
-window.screenshot("view-change-" + example);
+        window.screenshot("view-change-" + example);
         for (var state : current(window).pathFromRoot()) {
             assertEquals(List.of(), state.claimResults().orElseThrow().violations());
         }

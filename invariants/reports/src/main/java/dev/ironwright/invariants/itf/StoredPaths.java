@@ -52,9 +52,9 @@ public final class StoredPaths {
         var modelName = metadata.get("model").getAsString();
         var relativeName = relativeName(modelName);
         if (relativeName.isPresent()) {
-metadata.addProperty("modelPath", relativeName.get());
-metadata.addProperty("model", withoutPrivateFolders(modelName));
-}
+            metadata.addProperty("modelPath", relativeName.get());
+            metadata.addProperty("model", withoutPrivateFolders(modelName));
+        }
         if (metadata.get("classPath") instanceof JsonArray entries) {
             // A library outside the folder that holds both the trace and the model stays behind.
             long projectLevels = levelsUp(relativeName.orElse(""));
@@ -71,18 +71,21 @@ metadata.addProperty("model", withoutPrivateFolders(modelName));
     }
 
     /// Returns the name by which a trace that moves alone finds its model from the working
-/// directory. It must not reveal the author's home folder.
-private static String withoutPrivateFolders(String modelName) {
-if (!new File(modelName).isAbsolute()) { return modelName; }
-var model = Path.of(modelName).normalize();
-var parent = model.resolveSibling("");
-// A path from `/` or `/home` would contain the user's name.
-boolean isInProject = WORKING_DIRECTORY.getNameCount() > 1 && parent.startsWith(WORKING_DIRECTORY);
-var path = (isInProject ? WORKING_DIRECTORY : parent).relativize(model);
-return asPath(path.toString().replace(File.separatorChar, '/'));
-}
+    /// directory. It must not reveal the author's home folder.
+    private static String withoutPrivateFolders(String modelName) {
+        if (!new File(modelName).isAbsolute()) {
+            return modelName;
+        }
+        var model = Path.of(modelName).normalize();
+        var parent = model.resolveSibling("");
+        // A path from `/` or `/home` would contain the user's name.
+        boolean isInProject =
+                WORKING_DIRECTORY.getNameCount() > 1 && parent.startsWith(WORKING_DIRECTORY);
+        var path = (isInProject ? WORKING_DIRECTORY : parent).relativize(model);
+        return asPath(path.toString().replace(File.separatorChar, '/'));
+    }
 
-private static long levelsUp(String path) {
+    private static long levelsUp(String path) {
         return PATH_NAMES.splitToStream(withoutVariant(path)).takeWhile(".."::equals).count();
     }
 

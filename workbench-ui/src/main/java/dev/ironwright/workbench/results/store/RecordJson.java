@@ -1,12 +1,6 @@
 package dev.ironwright.workbench.results.store;
 
 import com.google.common.collect.Maps;
-import com.google.gson.stream.JsonToken;
-import dev.ironwright.invariants.report.TraceEvent;
-import dev.ironwright.invariants.report.ValueTree;
-import java.util.Map;
-import dev.ironwright.invariants.report.TraceEvent;
-
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
@@ -15,7 +9,11 @@ import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
+
+import dev.ironwright.invariants.report.TraceEvent;
+import dev.ironwright.invariants.report.ValueTree;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +22,7 @@ import java.lang.reflect.ParameterizedType;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -33,11 +32,28 @@ import java.util.stream.Stream;
 /// subtypes of a sealed interface, and every record is created by its constructor.
 final class RecordJson implements TypeAdapterFactory {
     /// Version 1 of the format stored an index into these lists, so they must never change.
-private static final Map<Class<?>, List<String>> VERSION_1_NAMES = Map.of(
-TraceEvent.class, List.of("ActionStep", "PacketDrop", "EnvironmentEvent", "UnrecordedStep"),
-ValueTree.class, List.of("BooleanValue", "WholeNumber", "Text", "RecordFields", "Variant", "Sequence", "Tuple", "ElementSet", "SortedMapValue", "Opaque"));
+    private static final Map<Class<?>, List<String>> VERSION_1_NAMES =
+            Map.of(
+                    TraceEvent.class,
+                            List.of(
+                                    "ActionStep",
+                                    "PacketDrop",
+                                    "EnvironmentEvent",
+                                    "UnrecordedStep"),
+                    ValueTree.class,
+                            List.of(
+                                    "BooleanValue",
+                                    "WholeNumber",
+                                    "Text",
+                                    "RecordFields",
+                                    "Variant",
+                                    "Sequence",
+                                    "Tuple",
+                                    "ElementSet",
+                                    "SortedMapValue",
+                                    "Opaque"));
 
-static final Gson GSON =
+    static final Gson GSON =
             new GsonBuilder()
                     .registerTypeAdapterFactory(new RecordJson())
                     .addReflectionAccessFilter(
@@ -110,18 +126,19 @@ static final Gson GSON =
     private static final class Tagged extends TypeAdapter<Object> {
         private final Gson gson;
         private final Map<String, Class<?>> subtypesByName;
-private final List<String> version1Names;
+        private final List<String> version1Names;
 
-Tagged(Gson gson, Class<?> type) {
-this.gson = gson;
-subtypesByName = Maps.uniqueIndex(subtypesOf(type).distinct().toList(), Class::getSimpleName);
-version1Names = VERSION_1_NAMES.getOrDefault(type, List.of());
+        Tagged(Gson gson, Class<?> type) {
+            this.gson = gson;
+            subtypesByName =
+                    Maps.uniqueIndex(subtypesOf(type).distinct().toList(), Class::getSimpleName);
+            version1Names = VERSION_1_NAMES.getOrDefault(type, List.of());
         }
 
         @Override
         public void write(JsonWriter out, Object value) throws IOException {
             var name = value.getClass().getSimpleName();
-if (!subtypesByName.containsKey(name)) {
+            if (!subtypesByName.containsKey(name)) {
                 throw new JsonParseException("cannot store " + value.getClass());
             }
             out.beginArray().value(name);
@@ -132,10 +149,15 @@ if (!subtypesByName.containsKey(name)) {
         @Override
         public Object read(JsonReader in) throws IOException {
             in.beginArray();
-            var name = in.peek() == JsonToken.NUMBER ? version1Names.get(in.nextInt()) : in.nextString();
-var subtype = subtypesByName.get(name);
-if (subtype == null) { throw new JsonParseException("unknown type " + name); }
-Object value = gson.getAdapter(subtype).read(in);
+            var name =
+                    in.peek() == JsonToken.NUMBER
+                            ? version1Names.get(in.nextInt())
+                            : in.nextString();
+            var subtype = subtypesByName.get(name);
+            if (subtype == null) {
+                throw new JsonParseException("unknown type " + name);
+            }
+            Object value = gson.getAdapter(subtype).read(in);
             in.endArray();
             return value;
         }

@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.results.store;
 
-import java.util.regex.Pattern;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
@@ -16,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -30,15 +29,16 @@ record ResultFiles(Path folder, String build, long maxFolderBytes) {
 
     /// Returns the text, or empty if the file is missing, damaged or from another build.
     Optional<String> read(String key) {
-return readAfterHeader(key, Pattern.quote(headerOf(key)));
-}
+        return readAfterHeader(key, Pattern.quote(headerOf(key)));
+    }
 
-/// Returns the text, or empty if the file is missing, damaged or in a later format.
-Optional<String> readFromAnyBuild(String key) {
-return readAfterHeader(key, "ironwright-results [1-%s] \\S+ %s\n".formatted(FORMAT_VERSION, digest(key)));
-}
+    /// Returns the text, or empty if the file is missing, damaged or in a later format.
+    Optional<String> readFromAnyBuild(String key) {
+        return readAfterHeader(
+                key, "ironwright-results [1-%s] \\S+ %s\n".formatted(FORMAT_VERSION, digest(key)));
+    }
 
-private Optional<String> readAfterHeader(String key, String headerPattern) {
+    private Optional<String> readAfterHeader(String key, String headerPattern) {
         try (var file = Files.newInputStream(fileOf(key));
                 var content = new GZIPInputStream(file)) {
             var text = new String(content.readNBytes(MAX_TEXT_BYTES), UTF_8);

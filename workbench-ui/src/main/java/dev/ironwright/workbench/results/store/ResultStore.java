@@ -1,7 +1,5 @@
 package dev.ironwright.workbench.results.store;
 
-import java.util.function.Function;
-
 import com.google.common.collect.MapMaker;
 import com.google.common.util.concurrent.MoreExecutors;
 
@@ -20,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Keeps one value of each record type for each model, across restarts. Reads and writes run
 /// in the background, in the order of the calls.
@@ -131,16 +130,21 @@ public final class ResultStore {
     /// is empty if its file is missing, damaged or from another build of Ironwright.
     public <T extends Record> void load(
             Loaded model, Class<T> type, Consumer<Optional<Stored<T>>> onLoaded) {
-read(model, type, key -> files().read(key), onLoaded);
-}
+        read(model, type, key -> files().read(key), onLoaded);
+    }
 
-/// Like [#load], for a value that the caller verifies again. The names of its type, of the
-/// sealed types' cases in it and of all components are then a released format.
-public <T extends Record> void loadFromAnyBuild(Loaded model, Class<T> type, Consumer<Optional<Stored<T>>> onLoaded) {
-read(model, type, key -> files().readFromAnyBuild(key), onLoaded);
-}
+    /// Like [#load], for a value that the caller verifies again. The names of its type, of the
+    /// sealed types' cases in it and of all components are then a released format.
+    public <T extends Record> void loadFromAnyBuild(
+            Loaded model, Class<T> type, Consumer<Optional<Stored<T>>> onLoaded) {
+        read(model, type, key -> files().readFromAnyBuild(key), onLoaded);
+    }
 
-private <T> void read(Loaded model, Class<T> type, Function<String, Optional<String>> readText, Consumer<Optional<Stored<T>>> onLoaded) {
+    private <T> void read(
+            Loaded model,
+            Class<T> type,
+            Function<String, Optional<String>> readText,
+            Consumer<Optional<Stored<T>>> onLoaded) {
         var origin = origins.get(model);
         if (origin == null || folder.isEmpty()) {
             onLoaded.accept(Optional.empty());

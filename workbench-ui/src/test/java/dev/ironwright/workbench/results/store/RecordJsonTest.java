@@ -1,17 +1,22 @@
 package dev.ironwright.workbench.results.store;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.ValueTree;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import dev.ironwright.invariants.report.TraceEvent;
+
 import java.util.List;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /// Pins the names in stored counterexamples, which later releases must read.
 class RecordJsonTest {
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     0 | BooleanValue   | {"value":true}
                     1 | WholeNumber    | {"value":7}
                     2 | Text           | {"value":"a"}
@@ -23,24 +28,28 @@ class RecordJsonTest {
                     8 | SortedMapValue | {"entries":[]}
                     9 | Opaque         | {"text":"a"}
                     """)
-void valuesOfBothVersionsAreRead(int index, String name, String fields) {
-assertReads(ValueTree.class, index, name, fields);
-}
+    void valuesOfBothVersionsAreRead(int index, String name, String fields) {
+        assertReads(ValueTree.class, index, name, fields);
+    }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     1 | PacketDrop       | {"packet":["Text",{"value":"a"}],"queuePosition":1}
                     2 | EnvironmentEvent | {"eventKind":"heal","details":{}}
                     3 | UnrecordedStep   | {}
                     """)
-void eventsOfBothVersionsAreRead(int index, String name, String fields) {
-assertReads(TraceEvent.class, index, name, fields);
-}
+    void eventsOfBothVersionsAreRead(int index, String name, String fields) {
+        assertReads(TraceEvent.class, index, name, fields);
+    }
 
-private static void assertReads(Class<?> type, int index, String name, String fields) {
-var named = "[\"%s\",%s]".formatted(name, fields);
-for (var stored : List.of(named, "[%s,%s]".formatted(index, fields))) {
-assertEquals(named, RecordJson.GSON.toJson(RecordJson.GSON.fromJson(stored, type), type));
-}
-}
+    private static void assertReads(Class<?> type, int index, String name, String fields) {
+        var named = "[\"%s\",%s]".formatted(name, fields);
+        for (var stored : List.of(named, "[%s,%s]".formatted(index, fields))) {
+            assertEquals(
+                    named, RecordJson.GSON.toJson(RecordJson.GSON.fromJson(stored, type), type));
+        }
+    }
 }

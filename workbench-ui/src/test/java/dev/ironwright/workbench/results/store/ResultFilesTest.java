@@ -48,8 +48,8 @@ class ResultFilesTest {
         Files.writeString(classes.resolve("Checker.class"), "rebuilt");
         var rebuilt = new ResultFiles(folder, Fingerprints.ofBuild(classes.toString()), 1 << 20);
         assertEquals(Optional.empty(), rebuilt.read("key"));
-assertEquals(Optional.of("holds"), rebuilt.readFromAnyBuild("key"));
-assertEquals(Optional.empty(), rebuilt.readFromAnyBuild("other"));
+        assertEquals(Optional.of("holds"), rebuilt.readFromAnyBuild("key"));
+        assertEquals(Optional.empty(), rebuilt.readFromAnyBuild("other"));
     }
 
     @Test

@@ -42,7 +42,12 @@ record DeliveryStatus(VisibleSequence visibleSequence) {
         var phrases = continuations(routes);
         var statuses = LinkedHashMultiset.<String>create();
         var packets = onePerPacket(routes);
-var faults = packets.stream().map(route -> route.arrow().status()).filter(PacketStatus::isFault).map(PacketStatus::briefText).collect(Collectors.toSet());
+        var faults =
+                packets.stream()
+                        .map(route -> route.arrow().status())
+                        .filter(PacketStatus::isFault)
+                        .map(PacketStatus::briefText)
+                        .collect(Collectors.toSet());
         packets.forEach(route -> statuses.add(briefStatus(route.arrow())));
         statuses.setCount("", 0);
         statuses.forEachEntry((status, count) -> {
@@ -70,8 +75,9 @@ var faults = packets.stream().map(route -> route.arrow().status()).filter(Packet
     }
 
     private static String briefStatus(Arrow arrow) {
-        boolean isInFlight = arrow.outcome() == PacketOutcome.PENDING && arrow.statusText().isEmpty();
-return isInFlight ? IN_FLIGHT_TEXT : arrow.status().briefText();
+        boolean isInFlight =
+                arrow.outcome() == PacketOutcome.PENDING && arrow.statusText().isEmpty();
+        return isInFlight ? IN_FLIGHT_TEXT : arrow.status().briefText();
     }
 
     /// Returns the phrases that name the steps at which split arrows continue.

@@ -38,12 +38,12 @@ final class DiagramEventsBuilder {
     }
 
     /// Returns the events of a trace without injected faults.
-static DiagramEvents of(Trace trace, List<RoleChange> roleChanges) {
-return new DiagramEvents(roleNotes(trace, roleChanges), ofModelFaults(trace).sections());
-}
+    static DiagramEvents of(Trace trace, List<RoleChange> roleChanges) {
+        return new DiagramEvents(roleNotes(trace, roleChanges), ofModelFaults(trace).sections());
+    }
 
-private static List<EventNote> roleNotes(Trace trace, List<RoleChange> roleChanges) {
-var hostIds = trace.initial().hosts().stream().map(At::id).toList();
+    private static List<EventNote> roleNotes(Trace trace, List<RoleChange> roleChanges) {
+        var hostIds = trace.initial().hosts().stream().map(At::id).toList();
         var notes = new ArrayList<EventNote>();
         for (var change : roleChanges) {
             notes.add(
@@ -51,12 +51,13 @@ var hostIds = trace.initial().hosts().stream().map(At::id).toList();
                             change.stateIndex(),
                             hostIds.indexOf(change.host()),
                             EventKind.ROLE_CHANGE,
-                            change.describe())); }
-return notes;
-}
+                            change.describe()));
+        }
+        return notes;
+    }
 
-static DiagramEvents of(ManualExecution execution, List<RoleChange> roleChanges) {
-var notes = new ArrayList<>(roleNotes(execution.trace(), roleChanges));
+    static DiagramEvents of(ManualExecution execution, List<RoleChange> roleChanges) {
+        var notes = new ArrayList<>(roleNotes(execution.trace(), roleChanges));
         for (int stateIndex = 0; stateIndex < execution.trace().length(); stateIndex++) {
             for (var event : execution.faultEventsAt(stateIndex)) {
                 notes.add(

@@ -8,10 +8,14 @@ package dev.ironwright.invariants.report.diagram;
 public record PacketStatus(String text, String briefText, boolean isFault) {
     static final PacketStatus NONE = of("");
 
-    static PacketStatus of(String text) { return new PacketStatus(text, text, false); }
+    static PacketStatus of(String text) {
+        return new PacketStatus(text, text, false);
+    }
 
     /// Appends a later status, and keeps this one as the summary.
     PacketStatus followedBy(PacketStatus later) {
-        return equals(NONE) ? later : new PacketStatus(text + ", then " + later.text, briefText, isFault);
+        return equals(NONE)
+                ? later
+                : new PacketStatus(text + ", then " + later.text, briefText, isFault);
     }
 }

@@ -53,8 +53,15 @@ record PacketStatusExplainer(ManualExecution execution) {
                     IntStream.range(sendRow, dropRow.getAsInt())
                             .anyMatch(row -> execution.interruptsAt(row, packet));
             var drop = "dropped after step " + TraceTree.displayNumber(dropRow.getAsInt());
-var text = findStatusBeforeDrop(packet, sendRow, dropRow.getAsInt()).map(status -> status + ", then " + drop).orElse(drop);
-return new UndeliveredStatus(precedesFault ? SequenceDiagram.PacketOutcome.PENDING : SequenceDiagram.PacketOutcome.DISCARDED, new PacketStatus(text, precedesFault ? drop : "dropped", true));
+            var text =
+                    findStatusBeforeDrop(packet, sendRow, dropRow.getAsInt())
+                            .map(status -> status + ", then " + drop)
+                            .orElse(drop);
+            return new UndeliveredStatus(
+                    precedesFault
+                            ? SequenceDiagram.PacketOutcome.PENDING
+                            : SequenceDiagram.PacketOutcome.DISCARDED,
+                    new PacketStatus(text, precedesFault ? drop : "dropped", true));
         }
         var refusal = findFirstRefusal(packet, sendRow, lastRow);
         if (refusal.isPresent()) {
@@ -65,48 +72,55 @@ return new UndeliveredStatus(precedesFault ? SequenceDiagram.PacketOutcome.PENDI
         return new UndeliveredStatus(
                 SequenceDiagram.PacketOutcome.PENDING,
                 findBlockReason(packet, lastRow)
-                        .map(reason -> new PacketStatus("blocked: " + reason, "blocked", true)).orElse(hasArrived ? PacketStatus.of("arrived") : PacketStatus.NONE));
-}
+                        .map(reason -> new PacketStatus("blocked: " + reason, "blocked", true))
+                        .orElse(hasArrived ? PacketStatus.of("arrived") : PacketStatus.NONE));
+    }
 
-/// A bar is drawn at the sending step, so it is only for a packet that was never acceptable.
-private UndeliveredStatus explainRefusal(Packet<?> packet, PacketRefusal refusal, int sendRow, int lastRow) {
-var outcome = SequenceDiagram.PacketOutcome.PENDING;
-var lateRefusal = describeLateRefusal(packet, sendRow, lastRow);
-PacketStatus status;
-if (refusal.waitsInInbox()) {
-status = new PacketStatus(refusal.describe(), "unused", false);
-} else if (lateRefusal.isPresent()) {
-status = new PacketStatus(lateRefusal.get(), "not delivered", false);
-} else {
-outcome = SequenceDiagram.PacketOutcome.REFUSED;
-status = new PacketStatus(refusal.describe(), "refused", false);
-}
-return new UndeliveredStatus(outcome, explainDelay(packet, sendRow, lastRow).followedBy(status));
-}
+    /// A bar is drawn at the sending step, so it is only for a packet that was never acceptable.
+    private UndeliveredStatus explainRefusal(
+            Packet<?> packet, PacketRefusal refusal, int sendRow, int lastRow) {
+        var outcome = SequenceDiagram.PacketOutcome.PENDING;
+        var lateRefusal = describeLateRefusal(packet, sendRow, lastRow);
+        PacketStatus status;
+        if (refusal.waitsInInbox()) {
+            status = new PacketStatus(refusal.describe(), "unused", false);
+        } else if (lateRefusal.isPresent()) {
+            status = new PacketStatus(lateRefusal.get(), "not delivered", false);
+        } else {
+            outcome = SequenceDiagram.PacketOutcome.REFUSED;
+            status = new PacketStatus(refusal.describe(), "refused", false);
+        }
+        return new UndeliveredStatus(
+                outcome, explainDelay(packet, sendRow, lastRow).followedBy(status));
+    }
 
-/// Describes the first refusal after the last state in which a packet could have been
-/// delivered. Returns empty if there is no such state.
-private Optional<String> describeLateRefusal(Packet<?> packet, int sendRow, int lastRow) {
-int refusalRow = lastRow;
-var refusal = Objects.requireNonNull(execution.refusalFinder().apply(lastRow).get(packet));
-for (int row = lastRow - 1; row >= sendRow; row--) {
-var earlierRefusal = execution.refusalFinder().apply(row).get(packet);
-if (earlierRefusal != null) {
-refusal = earlierRefusal;
-refusalRow = row;
-} else if (findBlockReason(packet, row).isEmpty()) {
-return Optional.of("not delivered; refused from step " + TraceTree.displayNumber(refusalRow) + (refusal.reason().isBlank() ? "" : ": " + refusal.reason()));
-}
-}
-return Optional.empty();
-}
+    /// Describes the first refusal after the last state in which a packet could have been
+    /// delivered. Returns empty if there is no such state.
+    private Optional<String> describeLateRefusal(Packet<?> packet, int sendRow, int lastRow) {
+        int refusalRow = lastRow;
+        var refusal = Objects.requireNonNull(execution.refusalFinder().apply(lastRow).get(packet));
+        for (int row = lastRow - 1; row >= sendRow; row--) {
+            var earlierRefusal = execution.refusalFinder().apply(row).get(packet);
+            if (earlierRefusal != null) {
+                refusal = earlierRefusal;
+                refusalRow = row;
+            } else if (findBlockReason(packet, row).isEmpty()) {
+                return Optional.of(
+                        "not delivered; refused from step "
+                                + TraceTree.displayNumber(refusalRow)
+                                + (refusal.reason().isBlank() ? "" : ": " + refusal.reason()));
+            }
+        }
+        return Optional.empty();
+    }
 
     /// Returns why a packet was undelivered before the user dropped it, if it had been refused
     /// or blocked.
     private Optional<String> findStatusBeforeDrop(Packet<?> packet, int sendRow, int dropRow) {
         return findFirstRefusal(packet, sendRow, dropRow)
                 .filter(refusal -> !refusal.waitsInInbox())
-                .map(refusal -> describeLateRefusal(packet, sendRow, dropRow).orElseGet(refusal::describe))
+                .map(refusal ->
+                        describeLateRefusal(packet, sendRow, dropRow).orElseGet(refusal::describe))
                 .or(() ->
                         findBlockReason(packet, sendRow)
                                 .filter(_ -> dropRow > sendRow)
@@ -114,13 +128,13 @@ return Optional.empty();
     }
 
     /// Returns a remark if a fault delayed a packet from its sending on.
-PacketStatus explainDelay(Packet<?> packet, int sendRow, int receiveRow) {
+    PacketStatus explainDelay(Packet<?> packet, int sendRow, int receiveRow) {
         int releaseRow = sendRow;
         while (releaseRow < receiveRow && findBlockReason(packet, releaseRow).isPresent()) {
             releaseRow++;
         }
         var text = "blocked until step " + TraceTree.displayNumber(releaseRow);
-return releaseRow == sendRow ? PacketStatus.NONE : new PacketStatus(text, text, true);
+        return releaseRow == sendRow ? PacketStatus.NONE : new PacketStatus(text, text, true);
     }
 
     /// Returns the first reason that the receiver gave for rejecting a packet, or empty if it

@@ -64,9 +64,20 @@ public record SequenceDiagram(
                 int receiverLane,
                 int endRow,
                 PacketOutcome outcome) {
-            this(label, senderLane, sendRow, receiverLane, endRow, outcome, PacketStatus.NONE, label); }
+            this(
+                    label,
+                    senderLane,
+                    sendRow,
+                    receiverLane,
+                    endRow,
+                    outcome,
+                    PacketStatus.NONE,
+                    label);
+        }
 
-public String statusText() { return status.text(); }
+        public String statusText() {
+            return status.text();
+        }
 
         /// Returns a copy for a diagram from which rows or lanes have been removed.
         public Arrow renumbered(IntUnaryOperator rowMapping, IntUnaryOperator laneMapping) {
@@ -77,7 +88,8 @@ public String statusText() { return status.text(); }
                     laneMapping.applyAsInt(receiverLane),
                     rowMapping.applyAsInt(endRow),
                     outcome,
-                    status, shortLabel);
+                    status,
+                    shortLabel);
         }
     }
 

@@ -91,7 +91,8 @@ public final class SequenceDiagramBuilder {
     /// Returns the diagram of a trace. Runs model code.
     public static SequenceDiagram of(Trace trace, Instance instance) {
         return new SequenceDiagramBuilder(trace, instance, false, Optional.empty())
-                .withModelCode().build(DiagramEventsBuilder.of(trace, RoleChange.findAll(instance, trace)));
+                .withModelCode()
+                .build(DiagramEventsBuilder.of(trace, RoleChange.findAll(instance, trace)));
     }
 
     /// Returns a diagram without short labels, quorums and roles. Runs no action or picture.
@@ -347,7 +348,8 @@ public final class SequenceDiagramBuilder {
                         hasKnownSend(sentPacket) ? sentPacket.sendRow : endRow,
                         laneOf(sentPacket.packet.destination()),
                         endRow,
-                        outcome, status,
+                        outcome,
+                        status,
                         shortLabel.isEmpty() || shortLabel.length() > label.length()
                                 ? label
                                 : shortLabel));
@@ -366,7 +368,8 @@ public final class SequenceDiagramBuilder {
 
     /// Adds the arrow of a packet that no step up to `lastRow` has received.
     private void addUndeliveredArrow(SentPacket sentPacket, int lastRow) {
-        var undelivered = statusExplainer
+        var undelivered =
+                statusExplainer
                         .map(it ->
                                 it.explainUndelivered(
                                         sentPacket.packet, sentPacket.sendRow, lastRow))
