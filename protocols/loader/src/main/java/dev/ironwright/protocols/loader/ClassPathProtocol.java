@@ -77,7 +77,12 @@ record ClassPathProtocol(Class<?> protocolClass, Optional<String> variantName) {
                     .removeIf(ModelClasses.inPackageFilter(protocolType.getPackageName()).negate());
         });
         return new CompiledModel(
-                List.of(), loadModelClasses(classFiles), List.of(), Optional.empty(), Set.of());
+                List.of(),
+                List.of(),
+                loadModelClasses(classFiles),
+                List.of(),
+                Optional.empty(),
+                Set.of());
     }
 
     /// Returns the model with one more source file: that of the top-level class in which the
@@ -97,6 +102,7 @@ record ClassPathProtocol(Class<?> protocolClass, Optional<String> variantName) {
         }
         return new CompiledModel(
                 sources,
+                model.unpatchedSources(),
                 model.classes(),
                 model.warnings(),
                 model.variant(),

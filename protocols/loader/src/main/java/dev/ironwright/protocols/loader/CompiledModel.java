@@ -16,10 +16,12 @@ import java.util.stream.Stream;
 /// A model that was compiled and not yet scanned for errors.
 ///
 /// @param sources with the variant applied
+/// @param unpatchedSources without the variant
 /// @param warnings from the compiler, and about files that were left out
 /// @param helperClassNames the names of the classes in helper files; see [ModelFiles#isHelperFile]
 record CompiledModel(
         List<SourceFile> sources,
+        List<SourceFile> unpatchedSources,
         ModelClasses classes,
         List<Diagnostic> warnings,
         Optional<Variant> variant,
@@ -39,6 +41,7 @@ record CompiledModel(
         var compilation = Compilation.compile(patchedSources, libraries);
         return new CompiledModel(
                 patchedSources,
+                sources,
                 ModelClasses.of(
                         compilation.classFiles(), modelLocation, libraries.addedClassPath()),
                 compilation.warnings(),
@@ -72,6 +75,7 @@ record CompiledModel(
         var helperFiles = compilation.sources().stream().filter(modelFiles::isHelperFile).toList();
         return new CompiledModel(
                 compilation.sources(),
+                patch.isPresent() ? modelFiles.unpatchedSources() : compilation.sources(),
                 classes,
                 Stream.concat(compilation.warnings().stream(), modelFiles.warnings().stream())
                         .toList(),
@@ -82,7 +86,8 @@ record CompiledModel(
     }
 
     CompiledModel withHelpers(Set<String> helperClassNames) {
-        return new CompiledModel(sources, classes, warnings, variant, helperClassNames);
+        return new CompiledModel(
+                sources, unpatchedSources, classes, warnings, variant, helperClassNames);
     }
 
     /// Whether a finding is only a warning. Helpers are application code, of which the model may

@@ -298,11 +298,20 @@ public final class Loader {
         var classes =
                 ModelClasses.ofJar(jar.classFiles(), path.toString(), libraries.addedClassPath());
         return scanAndLoad(
-                new CompiledModel(jar.sources(), classes, List.of(), Optional.empty(), Set.of()));
+                new CompiledModel(
+                        jar.sources(),
+                        jar.sources(),
+                        classes,
+                        List.of(),
+                        Optional.empty(),
+                        Set.of()));
     }
 
     static Loaded scanAndLoad(CompiledModel compiledModel) {
-        var sources = Sources.of(compiledModel.sources());
+        var sources =
+                new Sources(
+                        compiledModel::sources,
+                        compiledModel.variant().map(_ -> compiledModel.unpatchedSources()));
         var variant = compiledModel.variant();
         var scanResult = scanForErrors(compiledModel.classes(), sources);
         var warnings = new ArrayList<>(compiledModel.warnings());

@@ -99,6 +99,10 @@ final class ModelFiles {
                 .collect(Collectors.toSet());
     }
 
+    List<SourceFile> unpatchedSources() {
+        return selectedFiles;
+    }
+
     /// The selected files, with the variant applied.
     List<SourceFile> sources(Optional<VariantPatch> patch) {
         return sources(patch, _ -> true);

@@ -17,11 +17,17 @@ import java.util.Optional;
 public final class Sources {
 
     private final Supplier<List<SourceFile>> files;
+    private final Optional<List<SourceFile>> unpatchedFiles;
     private final Supplier<List<ParsedFile>> parsedFiles;
     private final Supplier<Map<String, DeclaredType>> typesByName;
 
     /// @param fileReader reads them; called once, and only when somebody asks
     Sources(Supplier<List<SourceFile>> fileReader) {
+        this(fileReader, Optional.empty());
+    }
+
+    Sources(Supplier<List<SourceFile>> fileReader, Optional<List<SourceFile>> unpatchedFiles) {
+        this.unpatchedFiles = unpatchedFiles;
         this.files = Suppliers.memoize(fileReader);
         this.parsedFiles = Suppliers.memoize(() -> files().stream().map(ParsedFile::of).toList());
         this.typesByName = Suppliers.memoize(this::indexTypesByName);
@@ -43,6 +49,12 @@ public final class Sources {
     /// The files, the model's own first; none when only classes were found.
     public List<SourceFile> files() {
         return files.get();
+    }
+
+    /// Returns the files as they were before a variant was applied, if one was.
+    /// For internal use; this member is not public API.
+    public Optional<List<SourceFile>> unpatchedFiles() {
+        return unpatchedFiles;
     }
 
     /// For internal use; this member is not public API.
