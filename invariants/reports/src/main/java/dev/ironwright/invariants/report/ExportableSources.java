@@ -8,6 +8,7 @@ import dev.ironwright.protocols.loader.internal.source.SourceOutline;
 import java.io.File;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Selects the source files that an export may contain.
@@ -22,17 +23,27 @@ public final class ExportableSources {
         return Values.filter(model.sources().files(), file -> !isSecret(file));
     }
 
+    /// Returns true if any of a model's files is in the folder of a lab.
+    public static boolean belongsToLab(Loaded model) {
+        return model.sources().files().stream().anyMatch(file -> isInLab(file, _ -> true));
+    }
+
     private static boolean isSecret(SourceFile source) {
+        boolean hasSolution = SOLUTION_MARKER.matcher(source.text()).find();
+        return isInLab(source, entry -> hasSolution || entry.equalsIgnoreCase("hidden"));
+    }
+
+    /// @param entryFilter selects by name among the files and folders directly in a lab's folder
+    private static boolean isInLab(SourceFile source, Predicate<String> entryFilter) {
         var file = new File(source.name());
         if (!file.exists() && !file.isAbsolute()) {
             return false;
         }
-        boolean hasSolution = SOLUTION_MARKER.matcher(source.text()).find();
         try {
             for (var path = file.getCanonicalFile();
                     path.getParent() != null;
                     path = path.getParentFile()) {
-                if ((hasSolution || path.getName().equalsIgnoreCase("hidden"))
+                if (entryFilter.test(path.getName())
                         && new File(path.getParent(), "lab.json").exists()) {
                     return true;
                 }

@@ -111,8 +111,15 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
     /// Passes an unstarted compiler task for these files to `taskReader`, and returns its result.
     public <T> T read(
             List<SourceFile> sources, Function<JavaCompiler.CompilationTask, T> taskReader) {
+        return read(sources, Map.of(), taskReader);
+    }
+
+    <T> T read(
+            List<SourceFile> sources,
+            Map<String, byte[]> compiledClasses,
+            Function<JavaCompiler.CompilationTask, T> taskReader) {
         var diagnostics = new DiagnosticCollector<JavaFileObject>();
-        try (var fileManager = newFileManager(diagnostics, Map.of())) {
+        try (var fileManager = newFileManager(diagnostics, compiledClasses)) {
             return taskReader.apply(
                     newCompilationTask(
                             sources, sources, fileManager, diagnostics, new StringWriter()));

@@ -41,7 +41,7 @@ public record ResolvedSources(
     /// Resolves these files and passes them to `action`. The result of the resolution is valid
     /// only during that call.
     static <T> T withResolved(List<SourceFile> files, Function<ResolvedSources, T> action) {
-        return read(files, newCompiler(), action);
+        return read(files, newCompiler(), Map.of(), action);
     }
 
     /// Resolves the files of a loaded model, with its libraries, and passes them to `reader`.
@@ -53,13 +53,19 @@ public record ResolvedSources(
         return read(
                 files,
                 new MemoryCompiler(JAVAC_OPTIONS, classPath, MemoryCompiler.Names.ANY),
+                Map.of(),
                 reader);
     }
 
-    private static <T> T read(
-            List<SourceFile> files, MemoryCompiler compiler, Function<ResolvedSources, T> reader) {
+    /// Resolves files that may use the given classes, and passes them to `reader`.
+    public static <T> T read(
+            List<SourceFile> files,
+            MemoryCompiler compiler,
+            Map<String, byte[]> compiledClasses,
+            Function<ResolvedSources, T> reader) {
         return compiler.read(
                 files,
+                compiledClasses,
                 task -> {
                     var javac = (JavacTask) task;
                     var units = new LinkedHashMap<SourceFile, CompilationUnitTree>();

@@ -60,6 +60,11 @@ final class ExcerptBuilder {
                 IntStream.rangeClosed(lineAt(method.start()), lineAt(method.end())));
     }
 
+    Excerpt buildWithoutNotes() {
+        notesByLine.clear();
+        return build();
+    }
+
     /// Returns the method within its record, without the record's other methods. Returns the
     /// method alone if it is inherited.
     Excerpt buildWithin(String name, Span declaration) {

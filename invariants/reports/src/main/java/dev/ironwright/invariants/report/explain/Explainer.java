@@ -1,7 +1,5 @@
 package dev.ironwright.invariants.report.explain;
 
-import com.google.common.base.Throwables;
-
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.tables.StateVectorCodec;
@@ -26,17 +24,11 @@ import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Instance;
 
-import org.jspecify.annotations.Nullable;
-
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /// Explains the steps and claims of a model's traces. The search never runs any of this code.
@@ -45,26 +37,34 @@ import java.util.function.Consumer;
 /// model. The first request compiles that copy, so call from a background thread. This class is
 /// thread-safe.
 public final class Explainer {
-    private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
-
     private final Sources sources;
-    private final FutureTask<ProbedModel> compilation;
-    private final Consumer<Throwable> failureListener;
-
-    /// A request that has exceeded the time limit. No other starts until it ends.
-    private volatile @Nullable Future<?> overdueTask;
+    private final ChangedLines changes;
+    private final TimedRequests<ProbedCode> requests;
+    private final FutureTask<ProbedModel> loading;
 
     /// @param failureListener receives each exception that prevents an explanation
     public Explainer(Loaded loaded, Consumer<Throwable> failureListener) {
-        this.failureListener = failureListener;
+        this(loaded, ChangedLines.NONE, failureListener);
+    }
+
+    private Explainer(Loaded loaded, ChangedLines changes, Consumer<Throwable> failureListener) {
+        this.changes = changes;
         sources = loaded.sources();
-        compilation =
-                new FutureTask<>(() -> new ProbedModel(loaded.model(), loaded.sources().files()));
+        requests =
+                new TimedRequests<>(
+                        () -> ProbedModel.compile(loaded.model(), sources.files()),
+                        failureListener);
+        loading = new FutureTask<>(() -> new ProbedModel(loaded.model(), requests.compiled()));
     }
 
     /// Returns an explainer at once. Keep it for all requests about the model.
     public static Explainer of(Loaded loaded) {
-        return new Explainer(loaded, _ -> {});
+        return of(loaded, ChangedLines.NONE);
+    }
+
+    /// Returns an explainer that also shows the changed helpers that make no decision.
+    public static Explainer of(Loaded loaded, ChangedLines changes) {
+        return new Explainer(loaded, changes, _ -> {});
     }
 
     /// Explains an action's step. Steps of the environment have no explanation.
@@ -93,19 +93,19 @@ public final class Explainer {
                         model.copyIn(real.state()),
                         model.copyIn(real.input()),
                         model.adapt(real.local()));
-        var run = model.run(copy::evaluate);
+        var run = model.run(copy::evaluate, changes);
         requireSameOutcome(real.evaluate(), model.copyOut(run.result()));
-        return describe(model, run, real.action().getClass());
+        return describe(run, real.action().getClass());
     }
 
     private Optional<Explanation> explain(FailingBinding real) throws Exception {
         var model = probedModel();
         var claim = (Claim) model.copyIn(real.claim());
         var candidates = (List<?>) model.copyIn(real.witnessCandidates());
-        var run = model.run(() -> evaluate(claim, candidates));
+        var run = model.run(() -> evaluate(claim, candidates), changes);
         var expected = comparable(evaluate(real.claim(), real.witnessCandidates()));
         requireSameOutcome(expected, model.copyOut(comparable(run.result())));
-        return describe(model, run, real.claim().getClass());
+        return describe(run, real.claim().getClass());
     }
 
     private static void requireSameOutcome(Object real, Object copy) {
@@ -153,37 +153,21 @@ public final class Explainer {
         return result instanceof Part part ? part.name() : result;
     }
 
-    private Optional<Explanation> describe(ProbedModel model, ProbedModel.Run run, Class<?> type) {
+    private Optional<Explanation> describe(ProbedCode.Run run, Class<?> type)
+            throws ExecutionException, InterruptedException {
+        var code = requests.compiled();
         return sources.locate(type)
                 .filter(_ -> !run.calls().isEmpty())
-                .map(span -> model.describe(run, type.getSimpleName(), span));
+                .map(span -> code.describe(run, type.getSimpleName(), span));
     }
 
     private ProbedModel probedModel() throws ExecutionException, InterruptedException {
-        compilation.run();
-        return compilation.get();
+        loading.run();
+        return loading.get();
     }
 
     /// Runs the work within the time limit. A failure only means that there is no explanation.
     private Optional<Explanation> attempt(Callable<Optional<Explanation>> work) {
-        var overdue = overdueTask;
-        if (overdue != null && !overdue.isDone()) {
-            return Optional.empty();
-        }
-        var task =
-                new FutureTask<Optional<Explanation>>(
-                        () -> sources.files().isEmpty() ? Optional.empty() : work.call());
-        Thread.ofPlatform().daemon().name("explainer").start(task);
-        try {
-            return task.get(TIME_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            failureListener.accept(Throwables.getRootCause(e));
-        } catch (TimeoutException e) {
-            overdueTask = task;
-            failureListener.accept(e);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        return Optional.empty();
+        return requests.attempt(() -> sources.files().isEmpty() ? Optional.empty() : work.call());
     }
 }

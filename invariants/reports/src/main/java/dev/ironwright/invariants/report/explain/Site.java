@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.report.explain;
 
 import dev.ironwright.protocols.loader.SourceFile;
+import dev.ironwright.protocols.loader.Span;
 
 import java.util.List;
 
@@ -42,6 +43,14 @@ record Site(Kind kind, SourceFile file, int start, int end, String label, List<S
     /// Returns true for code that may be off the path although the code around it runs.
     boolean isOptional() {
         return kind != Kind.METHOD && kind != Kind.OPERAND && kind != Kind.VALUE;
+    }
+
+    Span lineSpan() {
+        return new Span(file, lineAt(start), lineAt(end - 1));
+    }
+
+    private int lineAt(int offset) {
+        return (int) file.text().substring(0, offset + 1).lines().count();
     }
 
     boolean contains(Site other) {

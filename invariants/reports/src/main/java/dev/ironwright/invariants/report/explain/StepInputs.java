@@ -22,6 +22,7 @@ import dev.ironwright.protocols.PairAction;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Receive;
 import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.Cell;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.StepRunner;
 
@@ -34,10 +35,31 @@ import java.util.stream.Stream;
 /// The arguments with which an action produced a transition. A trace records only some of them.
 ///
 /// @param input a packet, an inbox, other hosts or the shared variables; unused by some actions
-record StepInputs(Action<?> action, Object state, Object input, Local local) {
+public record StepInputs(Action<?> action, Object state, Object input, Local local) {
 
     Outcome<?> evaluate() {
         return StepRunner.evaluate(action, state, input, local);
+    }
+
+    /// Returns the step of a host without shared variables, with only the outcome that it had.
+    public static Optional<Cell> cellOf(
+            Instance instance, GlobalState before, Trace.Transition transition) {
+        return of(instance, before, transition)
+                .flatMap(inputs ->
+                        inputs.moves().stream()
+                                .filter(move -> inputs.produces(move, before, transition))
+                                .findFirst()
+                                .map(inputs::cellWith));
+    }
+
+    private Cell cellWith(Outcome<?> outcome) {
+        boolean readsPackets = action instanceof Receive<?, ?> || action instanceof ReadInbox<?, ?>;
+        return new Cell(
+                Optional.of(local.self()),
+                action,
+                state,
+                readsPackets ? Optional.of(input) : Optional.empty(),
+                outcome);
     }
 
     /// Returns arguments for which the real action produces the transition, if it finds any.

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.generator.cells;
 
+import com.google.common.collect.Iterables;
+
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Message;
@@ -20,6 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Compares generated code with its model on initial states and recorded action evaluations.
 public final class Comparison {
@@ -126,6 +130,19 @@ public final class Comparison {
             recordMismatch(
                     caseDescription, "an outcome", "cannot be compared: " + failureMessage(e));
         }
+    }
+
+    /// Calls the generated method once for each combination of its choices, and returns the index
+    /// of the first call with the cell's outcome, or -1.
+    /// For internal use; this member is not public API.
+    ///
+    /// @param caller makes each call, and returns its result
+    public int indexOfMatchingCall(Cell step, Function<Supplier<Object>, Object> caller) {
+        var expected =
+                toResult(
+                        step.host().orElseThrow(), step.answer(), runner.stateValues(step.state()));
+        var results = runner.runChoices(step, step.read().map(this::translateInput), caller);
+        return Iterables.indexOf(results, it -> isSameResult(expected, it));
     }
 
     private static String failureMessage(RuntimeException e) {

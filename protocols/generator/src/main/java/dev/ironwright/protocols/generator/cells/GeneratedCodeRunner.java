@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Invokes generated methods on the host states and inputs that the model checker recorded.
 final class GeneratedCodeRunner {
@@ -38,6 +40,14 @@ final class GeneratedCodeRunner {
     ///
     /// @param input the action's packet or inbox, as an instance of a generated class
     ActionResult runAction(Cell testCase, Optional<Object> input) {
+        return mergeResults(runChoices(testCase, input, Supplier::get));
+    }
+
+    /// Returns the action's result for each combination of its nondeterministic choices.
+    ///
+    /// @param caller makes each call of the generated method, and returns its result
+    List<ActionResult> runChoices(
+            Cell testCase, Optional<Object> input, Function<Supplier<Object>, Object> caller) {
         var host = testCase.host().orElseThrow();
         var stateValues = stateValues(testCase.state());
         var actionName = testCase.action().getClass().getSimpleName();
@@ -45,23 +55,19 @@ final class GeneratedCodeRunner {
         var method =
                 methodsByAction.computeIfAbsent(
                         actionName, name -> hostClass.actionMethod(methodName(name)));
-        var choiceResults =
-                ChoiceEnumerator.runAllCombinations(
-                        choiceInterface,
-                        choiceProxy -> {
-                            var dependencies = constructorDependencies(host);
-                            var generatedHost = hostClass.newInstance(dependencies, stateValues);
-                            var arguments =
-                                    new ArrayList<@Nullable Object>(actionArguments(testCase));
-                            input.ifPresent(arguments::add);
-                            if (method.getParameterCount() > arguments.size()) {
-                                arguments.add(choiceProxy);
-                            }
-                            var stepResult = invoke(method, generatedHost, arguments);
-                            return toResult(
-                                    stepResult, hostClass.readState(generatedHost), dependencies);
-                        });
-        return mergeResults(choiceResults);
+        return ChoiceEnumerator.runAllCombinations(
+                choiceInterface,
+                choiceProxy -> {
+                    var dependencies = constructorDependencies(host);
+                    var generatedHost = hostClass.newInstance(dependencies, stateValues);
+                    var arguments = new ArrayList<@Nullable Object>(actionArguments(testCase));
+                    input.ifPresent(arguments::add);
+                    if (method.getParameterCount() > arguments.size()) {
+                        arguments.add(choiceProxy);
+                    }
+                    var stepResult = caller.apply(() -> invoke(method, generatedHost, arguments));
+                    return toResult(stepResult, hostClass.readState(generatedHost), dependencies);
+                });
     }
 
     /// Runs the host's factory method and returns its possible initial states.

@@ -1,11 +1,11 @@
-package dev.ironwright.workbench.source;
+package dev.ironwright.invariants.report;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
 /// Computes a line-based diff of two texts, with two lines of context.
-final class LineDiff {
+public final class LineDiff {
 
     private static final int CONTEXT_LINES = 2;
 
@@ -15,7 +15,7 @@ final class LineDiff {
     private LineDiff() {}
 
     /// Lines that begin with `-` are only in the first text, those with `+` only in the second.
-    static String formatDiff(String oldText, String newText) {
+    public static String formatDiff(String oldText, String newText) {
         var diffLines = diffAllLines(oldText.split("\n", -1), newText.split("\n", -1));
         var outputLines = new ArrayList<String>();
         int lastOutputIndex = -1;
@@ -37,7 +37,8 @@ final class LineDiff {
                 .anyMatch(line -> !line.startsWith(" "));
     }
 
-    private static List<String> diffAllLines(String[] oldLines, String[] newLines) {
+    /// Returns all lines, each after `-`, `+` or a space, and one more space.
+    public static List<String> diffAllLines(String[] oldLines, String[] newLines) {
         var diffLines = new ArrayList<String>();
         int commonPrefixLength = 0;
         int maxCommonLength = Math.min(oldLines.length, newLines.length);
