@@ -13,7 +13,10 @@ import dev.ironwright.explorer.reference.RandomSource;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.internal.code.GeneratedImplementation;
+import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explainer;
+import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loaded;
@@ -118,6 +121,37 @@ class ExplanationCoverageTest {
                     violation.tuple(),
                     broken.tuples().getFirst().tuple(),
                     "the explained tuple is that of the verdict");
+        }
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @ValueSource(strings = {"paxos", "raft"})
+    void everyStepHasAPathInTheGeneratedCode(String name) {
+        assertFollowed(Loader.load(name));
+    }
+
+    static void assertFollowed(Loaded loaded) {
+        var instance = loaded.model().within(Map.of(), Optional.empty());
+        var code =
+                new GeneratedImplementation(
+                        loaded,
+                        Generator.generate(loaded),
+                        failure -> Assertions.fail(loaded.name(), failure));
+        var trace = randomWalk(instance);
+        var before = trace.initial();
+        for (var transition : trace.transitions()) {
+            if (transition.step() instanceof Step.Taken step) {
+                var method = code.methodSpanOf(step.action().getClass().getSimpleName());
+                if (method.isPresent()) {
+                    var path = code.followStep(instance, before, transition, ChangedLines.NONE);
+                    var lines = path.orElseThrow().excerpts().getFirst().lines();
+                    assertEquals(method.get().firstLine(), lines.getFirst().number());
+                    assertTrue(
+                            lines.stream().anyMatch(it -> !it.taken().isEmpty()), step::toString);
+                }
+            }
+            before = transition.after();
         }
     }
 

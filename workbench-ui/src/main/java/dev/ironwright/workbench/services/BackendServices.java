@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.internal.check.ModelCheck;
+import dev.ironwright.invariants.internal.code.GeneratedImplementation;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loaded;

@@ -65,6 +65,13 @@ public final class WorkbenchViewModel extends WindowState {
         course =
                 new CourseActions(
                         this, switcher, opener, services.protocolCatalog(), settings, threads);
+        trace().codeViewModel().persistIn(settings);
+        var isExercise =
+                explore()
+                        .bugHuntModeProperty()
+                        .or(course.lab().labProperty().isNotEqualTo(Optional.empty()));
+        trace().codeViewModel().concealsVariantProperty().bind(isExercise);
+        explore().inspection().codeViewModel().concealsVariantProperty().bind(isExercise);
         subscribeToChanges();
         source().compilationStateProperty().subscribe(this::exploreIfShown);
     }

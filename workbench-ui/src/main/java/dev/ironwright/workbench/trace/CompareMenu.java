@@ -2,6 +2,7 @@ package dev.ironwright.workbench.trace;
 
 import atlantafx.base.theme.Styles;
 
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.theme.Icons;
@@ -38,7 +39,7 @@ final class CompareMenu extends MenuButton {
         viewModel.displayedTraceProperty().subscribe(this::rebuildItems);
         viewModel.earlierTracesProperty().subscribe(this::rebuildItems);
         viewModel.comparison().comparedTraceProperty().subscribe(this::rebuildItems);
-        rebuildItems();
+        viewModel.codeViewModel().correction().isOffered().subscribe(_ -> rebuildItems());
     }
 
     private void rebuildItems() {
@@ -53,6 +54,13 @@ final class CompareMenu extends MenuButton {
         }
         if (!getItems().isEmpty()) {
             getItems().add(new SeparatorMenuItem());
+        }
+        var correction = viewModel.codeViewModel().correction();
+        if (correction.isOffered().getValue()) {
+            var correctedItem = new MenuItem(CorrectionBar.COMPARE_TEXT);
+            correctedItem.setOnAction(
+                    _ -> correction.compare(viewModel::selectState, viewModel::compareWith));
+            getItems().add(correctedItem);
         }
         getItems().add(compareWithFileCommand.createMenuItem());
         if (viewModel.comparison().comparedTraceProperty().get().isPresent()) {
@@ -69,10 +77,12 @@ final class CompareMenu extends MenuButton {
         getItems().add(menuItem);
     }
 
-    /// Returns a trace's label, such as `paxos violates Agreement, 18 steps`.
+    /// Returns a trace's label, such as `paxos violates Agreement, 18 steps`. An inconclusive
+    /// trace has no count, because its title may name the step at which a replay stopped.
     static String traceLabel(DisplayedTrace trace) {
-        return "%s %s, %d steps"
-                .formatted(
-                        trace.configuredModel().name(), trace.title(), trace.trace().length() - 1);
+        var label = trace.configuredModel().name() + " " + trace.title();
+        return trace.outcome() == DisplayedTrace.TraceOutcome.INCONCLUSIVE
+                ? label
+                : label + ", " + TextFormat.formatCount(trace.trace().length() - 1L, "step");
     }
 }

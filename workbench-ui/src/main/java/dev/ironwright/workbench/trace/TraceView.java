@@ -90,7 +90,7 @@ public final class TraceView extends StackPane {
                         alternativeDiagrams,
                         new CompareMenu(viewModel, compareWithFileCommand),
                         stateCommands);
-        codePane = new TraceCodePane(viewModel.codeViewModel());
+        codePane = new TraceCodePane(viewModel.codeViewModel(), new CorrectionBar(viewModel));
         visibleProperty().subscribe(viewModel.codeViewModel()::setVisible);
         comparisonPanes =
                 List.of(new ComparisonView(viewModel, palette, sequenceView), comparisonTabs());

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.code.GeneratedImplementation;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.ClaimType;
@@ -18,7 +19,6 @@ import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.notices.NoticesViewModel;
 import dev.ironwright.workbench.run.RunState;
 import dev.ironwright.workbench.services.BackendServices;
-import dev.ironwright.workbench.services.GeneratedImplementation;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.state.Page;
@@ -30,7 +30,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 class WorkbenchViewModelTest {
@@ -45,7 +44,7 @@ class WorkbenchViewModelTest {
                             Loader::load,
                             (_, _, _) -> Relays.withoutLiveness(report),
                             (_, _) -> List.of(),
-                            _ -> new GeneratedImplementation(List.of(), Map.of()),
+                            GeneratedImplementation::generate,
                             BackendServices.production().explorerFactory(),
                             BackendServices.production().clusterStarter()),
                     Settings.inMemory(),

@@ -1,19 +1,22 @@
 package dev.ironwright.workbench.trace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Disabled;
+import dev.ironwright.invariants.internal.code.GeneratedImplementation;
 import dev.ironwright.invariants.report.document.TitledTrace;
-import dev.ironwright.protocols.loader.SourceFile;
-import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.protocols.generator.ActionMethod;
+import dev.ironwright.protocols.generator.GeneratedFile;
+import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.fixtures.Relay;
 import dev.ironwright.workbench.fixtures.Relays;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
-import dev.ironwright.workbench.services.GeneratedImplementation;
+import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
 import dev.ironwright.workbench.trace.detail.StepCodeLocation;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
@@ -30,7 +33,13 @@ import java.util.Optional;
 class TraceViewModelTest {
 
     private static final ConfiguredModel SUBJECT = Relays.subject();
-    private static final SourceFile GENERATED = new SourceFile("Runner.java", "void hand() {}\n");
+    private static final GeneratedProject GENERATED =
+            new GeneratedProject(
+                    "relay",
+                    List.of(new GeneratedFile("Runner.java", "void hand() {}\n")),
+                    Map.of("Hand", new ActionMethod("Runner", "hand", "Runner.java", 1, 1)),
+                    Map.of(),
+                    Map.of());
 
     private final ManualExecutors executors = new ManualExecutors();
     private int queryCount;
@@ -45,9 +54,7 @@ class TraceViewModelTest {
                                 "has no token"));
             };
     private final BackendServices.CodeGenerator generator =
-            _ ->
-                    new GeneratedImplementation(
-                            List.of(GENERATED), Map.of("Hand", new Span(GENERATED, 1, 1)));
+            model -> new GeneratedImplementation(model, GENERATED, _ -> {});
     private final TraceViewModel trace = new TraceViewModel(whyNot, generator, executors.threads());
 
     @Test
@@ -93,8 +100,7 @@ class TraceViewModelTest {
         assertEquals(
                 "Generating the implementation…",
                 reason(trace.codeViewModel().generatedCodeLocationProperty().get()));
-        executors.runBackgroundTasks();
-        executors.runFxTasks();
+        showCode(trace);
         var model =
                 assertInstanceOf(
                         StepCodeLocation.Available.class,
@@ -126,8 +132,7 @@ class TraceViewModelTest {
                         executors.threads());
         failing.showTraces(traces());
         failing.selectState(1);
-        executors.runBackgroundTasks();
-        executors.runFxTasks();
+        showCode(failing);
         assertEquals(
                 "No code was generated: shared variables",
                 reason(failing.codeViewModel().generatedCodeLocationProperty().get()));
@@ -197,6 +202,45 @@ class TraceViewModelTest {
                    5  the network drops runner1→runner0 Pass[lap=2]
                 """,
                 trace.traceAsText());
+    }
+
+    /// Computes the values, and then the generated code, which must wait for them.
+    private void showCode(TraceViewModel viewModel) {
+        var code = viewModel.codeViewModel();
+        code.setVisible(true);
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+        assertEquals(
+                "Generating the implementation…",
+                reason(code.generatedCodeLocationProperty().get()));
+        executors.runBackgroundTasks();
+        executors.runFxTasks();
+    }
+
+    @Test
+    void generatedCodeIsShownUntilTheUserHidesIt() {
+        var settings = Settings.inMemory();
+        trace.codeViewModel().persistIn(settings);
+        assertTrue(trace.codeViewModel().showsGeneratedCodeProperty().get());
+        trace.codeViewModel().showsGeneratedCodeProperty().set(false);
+        var restarted = new TraceViewModel(whyNot, generator, executors.threads()).codeViewModel();
+        restarted.persistIn(settings);
+        assertFalse(restarted.showsGeneratedCodeProperty().get());
+    }
+
+    @Test
+    void labelOfAStoppedReplayHasNoSecondCountOfSteps() {
+        var violation = traces().getFirst();
+        var stopped =
+                new TitledTrace(
+                        violation.trace(),
+                        "inconclusive",
+                        "replay stopped at step 6: is stale",
+                        "");
+        assertEquals("relay violates NeverTwice, 4 steps", CompareMenu.traceLabel(violation));
+        assertEquals(
+                "relay replay stopped at step 6: is stale",
+                CompareMenu.traceLabel(DisplayedTrace.of(SUBJECT, stopped)));
     }
 
     private void showTraces() {

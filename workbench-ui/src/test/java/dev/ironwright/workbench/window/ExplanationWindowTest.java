@@ -94,8 +94,12 @@ class ExplanationWindowTest {
                     Fx.call(() -> window.node(".sequence").getAccessibleText())
                             .startsWith("Step 9: CastVote acceptor"));
             window.press(KeyCode.UP);
-            window.click("#show-generated-code");
             awaitCode(window, "#generated-code", "propose(");
+            assertFalse(Fx.call(() -> window.shows("#claim-code")));
+            window.click("#show-generated-code");
+            awaitCode(window, "#claim-code", " is false");
+            assertFalse(Fx.call(() -> window.shows("#generated-code")));
+            window.click("#show-generated-code");
             window.click("#list-steps");
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("explained-trace-dark");

@@ -55,14 +55,15 @@ class FailoverWindowTest {
                                     .map(it -> ((CodeArea) it).getText())
                                     .anyMatch(it ->
                                             it.contains("GrantVote") && it.contains("is false")));
-            window.screenshot("failover-counterexample");
-            window.click("#show-generated-code");
+
             window.until(
                     "the generated code",
                     () ->
                             window.all(".code-area").stream()
                                     .anyMatch(it ->
                                             ((CodeArea) it).getText().contains("Step grantVote(")));
+            WindowTest.awaitGeneratedPath(window);
+            window.screenshot("failover-counterexample");
 
             guide.follow(2);
             guide.follow(3);

@@ -46,8 +46,9 @@ class GettingStartedWindowTest {
             window.await(
                     window.model().trace().codeViewModel().generatedCodeLocationProperty(),
                     StepCodeLocation.Available.class::isInstance);
-            window.until("both codes", () -> window.all(".code-spot .code-box").size() == 2);
+            window.until("the three panes", () -> window.all(".code-spot .code-box").size() == 3);
             WindowTest.awaitValues(window);
+            WindowTest.awaitGeneratedPath(window);
             window.screenshot("first-counterexample");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT1);
             var original = new SourceFile("Ticket.java", codeBlock("java"));

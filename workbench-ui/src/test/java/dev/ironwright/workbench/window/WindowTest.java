@@ -37,6 +37,11 @@ class WindowTest {
                                 && window.shows("#claim-code .note-line"));
     }
 
+    static void awaitGeneratedPath(OpenWindow window) {
+        window.until(
+                "the generated path", () -> !window.all("#generated-code .path-taken").isEmpty());
+    }
+
     static void awaitGeneratedCode(OpenWindow window) {
         window.until(
                 "the generated code",
@@ -82,6 +87,8 @@ class WindowTest {
                     StepCodeLocation.Available.class::isInstance);
             window.screenshot("3-violated");
             awaitValues(window);
+            window.until("the variant's line", () -> window.shows("#generated-code .added-line"));
+            awaitGeneratedPath(window);
             window.screenshot("window");
 
             assertKeysSelectStates(window, last);

@@ -74,7 +74,8 @@ class CourseWindowTest {
             window.await(window.model().pageProperty(), Page.TRACE::equals);
             assertEquals("“At most one value is chosen” is violated", window.text(".banner-claim"));
             assertFalse(window.text(".banner-evidence").contains("Optional["));
-            window.until("both code panes", () -> window.all(".trace .code-area").size() == 2);
+            window.until("the step", () -> window.shows("#step-code .code-area"));
+            window.until("the claim", () -> window.shows("#claim-code .code-area"));
             LaptopScreen.capture(window, "lab-counterexample");
             LaptopScreen.assertShowsSteps(window, 8);
             assertEquals("my paxos", Fx.call(() -> window.model().modelTitle().get()));

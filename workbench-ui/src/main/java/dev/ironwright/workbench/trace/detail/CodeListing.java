@@ -1,5 +1,8 @@
 package dev.ironwright.workbench.trace.detail;
 
+import com.google.common.collect.Iterables;
+
+import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.workbench.code.JavaTokens;
@@ -40,7 +43,19 @@ final class CodeListing {
             String styleClass,
             SourceFile file,
             int line,
-            boolean isNumbered) {}
+            boolean isNumbered) {
+        boolean isTaken() {
+            return styles.stream().anyMatch(it -> it.contains("path-taken"));
+        }
+
+        boolean isAdded() {
+            return styleClass.equals("added-line");
+        }
+
+        boolean isRemoved() {
+            return styleClass.equals("removed-line");
+        }
+    }
 
     private final int columns;
     private final List<Row> rows = new ArrayList<>();
@@ -49,25 +64,53 @@ final class CodeListing {
         this.columns = columns;
     }
 
-    static List<Row> layOut(Explanation explanation, int columns) {
+    static List<Row> layOut(Explanation explanation, ChangedLines changes, int columns) {
         var listing = new CodeListing(Math.max(24, columns));
-        explanation.excerpts().forEach(listing::addExcerpt);
+        explanation.excerpts().forEach(it -> listing.addExcerpt(it, changes.markedIn(it)));
         return List.copyOf(listing.rows);
     }
 
-    private void addExcerpt(Explanation.Excerpt excerpt) {
+    /// Returns the row to scroll to the top, so that a variant's change or else the path is in view.
+    ///
+    /// @param prefersEnd whether to show the end rather than the start of a path that is too long
+    static int firstRowToShow(List<Row> rows, int visibleRows, boolean prefersEnd) {
+        int firstChange = Iterables.indexOf(rows, row -> row.isAdded() && row.isTaken());
+        if (firstChange < 0 && rows.stream().noneMatch(Row::isAdded)) {
+            firstChange = Iterables.indexOf(rows, Row::isRemoved);
+        }
+        if (firstChange >= 0) {
+            return Math.max(0, firstChange - visibleRows / 3);
+        }
+        int firstHelper = Iterables.indexOf(rows, row -> row.styleClass().equals("helper-line"));
+        var ownRows = firstHelper < 0 ? rows : rows.subList(0, firstHelper);
+        int firstTaken = Iterables.indexOf(ownRows, Row::isTaken);
+        if (firstTaken < 0) {
+            return 0;
+        }
+        int rowsAfterEnd =
+                Iterables.indexOf(
+                        ownRows.reversed(),
+                        row -> prefersEnd ? row.isTaken() : !row.text().strip().equals("}"));
+        int end = ownRows.size() - rowsAfterEnd;
+        int limit = prefersEnd ? end - 1 : firstTaken;
+        int first = Math.clamp(end - (long) visibleRows, 0, limit);
+        while (first < limit && !rows.get(first).isNumbered()) {
+            first++;
+        }
+        return first;
+    }
+
+    private void addExcerpt(Explanation.Excerpt excerpt, ChangedLines changes) {
         var file = excerpt.file();
         if (!rows.isEmpty()) {
             var title = file.simpleName() + " · " + excerpt.name();
-            var styles = Collections.nCopies(title.length(), List.of("helper-name"));
             addWrapped(
-                    new Row(
+                    plainRow(
                             title,
-                            styles,
+                            "helper-name",
                             "helper-line",
                             file,
-                            excerpt.lines().getFirst().number(),
-                            false),
+                            excerpt.lines().getFirst().number()),
                     0);
         }
         var source =
@@ -83,6 +126,16 @@ final class CodeListing {
         for (var line : excerpt.lines()) {
             var lineStyles = styles.subList(offset, offset + line.text().length());
             offset += line.text().length() + 1;
+            for (var removed : changes.removedBefore(file, line.number())) {
+                addWrapped(
+                        plainRow(
+                                removed.strip(),
+                                "removed-text",
+                                "removed-line",
+                                file,
+                                line.number()),
+                        indentOf(removed, margin));
+            }
             var code = line.text().strip();
             if (code.isEmpty() || code.equals("@Override")) {
                 continue;
@@ -91,21 +144,37 @@ final class CodeListing {
                     .forEach(
                             it -> addStyle(lineStyles.subList(it.start(), it.end()), "path-taken"));
             int start = line.indentation();
-            int indent =
-                    Math.min(
-                            line.text().substring(margin, start).replace("\t", "    ").length() / 2,
-                            columns / 3);
+            int indent = indentOf(line.text(), margin);
             addWrapped(
                     new Row(
                             code.replace('\t', ' '),
                             lineStyles.subList(start, start + code.length()),
-                            "source-line",
+                            changes.added(file).contains(line.number())
+                                    ? "added-line"
+                                    : "source-line",
                             file,
                             line.number(),
                             true),
                     indent);
             line.notes().forEach(note -> addWrapped(noteRow(note, file, line.number()), indent));
         }
+    }
+
+    private int indentOf(String line, int margin) {
+        int start = line.length() - line.stripLeading().length();
+        var indentation = line.substring(Math.min(margin, start), start).replace("\t", "    ");
+        return Math.min(indentation.length() / 2, columns / 3);
+    }
+
+    private static Row plainRow(
+            String text, String textStyle, String rowStyle, SourceFile file, int line) {
+        return new Row(
+                text,
+                Collections.nCopies(text.length(), List.of(textStyle)),
+                rowStyle,
+                file,
+                line,
+                false);
     }
 
     private static Row noteRow(Explanation.Note note, SourceFile file, int line) {

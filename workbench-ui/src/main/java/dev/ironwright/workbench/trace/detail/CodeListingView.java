@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.trace.detail;
 
-import com.google.common.collect.Iterables;
-
+import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.workbench.code.EditSourceEvent;
+import dev.ironwright.workbench.controls.Buttons;
 
 import javafx.application.Platform;
 import javafx.scene.Node;
@@ -33,11 +33,17 @@ final class CodeListingView extends StackPane {
     private static final double ROW_HEIGHT = 17;
 
     private final CodeArea codeArea = new CodeArea();
+
+    /// Generated code has no values to read on the way, so it opens where the step ended.
+    private final boolean showsEndOfPath;
+
     private Explanation explanation = new Explanation(List.of());
+    private ChangedLines changes = ChangedLines.NONE;
     private List<CodeListing.Row> rows = List.of();
 
     /// @param leadsToEditor whether lines open in the editor, by an [EditSourceEvent]
     CodeListingView(String title, boolean leadsToEditor) {
+        showsEndOfPath = !leadsToEditor;
         getStyleClass().add("code-box");
         setMinSize(0, 0);
         codeArea.getStylesheets().clear();
@@ -47,6 +53,7 @@ final class CodeListingView extends StackPane {
         codeArea.setParagraphGraphicFactory(this::createLineNumber);
         getChildren().add(new VirtualizedScrollPane<>(codeArea));
         widthProperty().subscribe(_ -> Platform.runLater(this::render));
+        heightProperty().subscribe(_ -> Platform.runLater(this::scrollToPath));
         codeArea.addEventFilter(
                 MouseEvent.MOUSE_PRESSED,
                 event -> {
@@ -76,7 +83,8 @@ final class CodeListingView extends StackPane {
         codeArea.setContextMenu(menu);
     }
 
-    void show(Explanation newExplanation) {
+    void show(Explanation newExplanation, ChangedLines newChanges) {
+        changes = newChanges;
         explanation = newExplanation;
         render();
     }
@@ -91,7 +99,9 @@ final class CodeListingView extends StackPane {
     private void render() {
         var newRows =
                 CodeListing.layOut(
-                        explanation, (int) (getWidth() / CHARACTER_WIDTH) - RESERVED_COLUMNS);
+                        explanation,
+                        changes,
+                        (int) (getWidth() / CHARACTER_WIDTH) - RESERVED_COLUMNS);
         if (getWidth() == 0 || newRows.isEmpty() || newRows.equals(rows)) {
             return;
         }
@@ -107,31 +117,28 @@ final class CodeListingView extends StackPane {
         codeArea.clear();
         codeArea.replace(document.build());
         codeArea.moveTo(0);
-        codeArea.showParagraphAtTop(firstRowToShow());
+        scrollToPath();
     }
 
-    /// Scrolls past the comment and the signature if they would push the path out of view.
-    private int firstRowToShow() {
-        int firstTaken =
-                Iterables.indexOf(
-                        rows,
-                        row -> row.styles().stream().anyMatch(it -> it.contains("path-taken")));
-        int firstHelper = Iterables.indexOf(rows, row -> row.styleClass().equals("helper-line"));
-        var ownRows = firstHelper < 0 ? rows : rows.subList(0, firstHelper);
-        int closingRows =
-                Iterables.indexOf(ownRows.reversed(), row -> !row.text().strip().equals("}"));
-        int hiddenRows = ownRows.size() - closingRows - (int) (getHeight() / ROW_HEIGHT);
-        int first = Math.max(0, Math.min(firstTaken, hiddenRows));
-        while (first < firstTaken && !rows.get(first).isNumbered()) {
-            first++;
-        }
-        return first;
+    private void scrollToPath() {
+        codeArea.showParagraphAtTop(
+                CodeListing.firstRowToShow(rows, (int) (getHeight() / ROW_HEIGHT), showsEndOfPath));
     }
 
     private Node createLineNumber(int index) {
-        boolean isNumbered = index >= 0 && index < rows.size() && rows.get(index).isNumbered();
-        var label = new Label("%4s".formatted(isNumbered ? rows.get(index).line() : ""));
+        var label = new Label();
         label.getStyleClass().add("code-gutter");
+        if (index >= 0 && index < rows.size()) {
+            var row = rows.get(index);
+            var sign = row.isAdded() ? "+" : row.isRemoved() ? "−" : " ";
+            label.setText("%4s%s".formatted(row.isNumbered() ? row.line() : "", sign));
+            if (!sign.isBlank()) {
+                label.getStyleClass().add("changed-gutter");
+                Buttons.setHelpText(
+                        label,
+                        "The variant %s this line.".formatted(row.isAdded() ? "adds" : "removes"));
+            }
+        }
         return label;
     }
 }

@@ -15,12 +15,15 @@ import java.util.function.Consumer;
 /// one explanation is computed at a time, so holding down an arrow key builds up no backlog.
 final class ExplainedCode {
     private final Threads threads;
+    private final Runnable onFinished;
     private final ReadOnlyObjectWrapper<StepCodeLocation> location;
     private Threads.@Nullable Task<Optional<Explanation>> pending;
     private boolean isVisible = true;
     private boolean isRunning;
 
-    ExplainedCode(Threads threads, StepCodeLocation initialLocation) {
+    /// @param onFinished runs after each attempt at an explanation
+    ExplainedCode(Threads threads, StepCodeLocation initialLocation, Runnable onFinished) {
+        this.onFinished = onFinished;
         this.threads = threads;
         location = new ReadOnlyObjectWrapper<>(initialLocation);
     }
@@ -40,6 +43,10 @@ final class ExplainedCode {
         startPending();
     }
 
+    boolean isRunning() {
+        return isRunning;
+    }
+
     void setVisible(boolean visible) {
         isVisible = visible;
         startPending();
@@ -50,7 +57,9 @@ final class ExplainedCode {
         if (task == null
                 || isRunning
                 || !isVisible
-                || !(location.get() instanceof StepCodeLocation.Available(var name, var span, _))) {
+                || !(location.get()
+                        instanceof
+                        StepCodeLocation.Available(var name, var span, _, var changes))) {
             return;
         }
         isRunning = true;
@@ -58,9 +67,10 @@ final class ExplainedCode {
                 explanation -> {
                     isRunning = false;
                     if (task.equals(pending)) {
-                        show(new StepCodeLocation.Available(name, span, explanation));
+                        show(new StepCodeLocation.Available(name, span, explanation, changes));
                     }
                     startPending();
+                    onFinished.run();
                 };
         threads.submit(task, finish, _ -> finish.accept(Optional.empty()));
     }

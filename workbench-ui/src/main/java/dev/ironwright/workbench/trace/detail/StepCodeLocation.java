@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.trace.detail;
 
+import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.protocols.loader.Span;
 
@@ -11,11 +12,20 @@ public sealed interface StepCodeLocation {
     /// The source lines of the named action or method.
     ///
     /// @param explanation the path and the values, once they are known
-    record Available(String actionOrMethodName, Span sourceSpan, Optional<Explanation> explanation)
+    /// @param changes the lines to mark as those of a variant
+    record Available(
+            String actionOrMethodName,
+            Span sourceSpan,
+            Optional<Explanation> explanation,
+            ChangedLines changes)
             implements StepCodeLocation {
 
-        public Available(String actionOrMethodName, Span sourceSpan) {
-            this(actionOrMethodName, sourceSpan, Optional.empty());
+        public Available(String actionOrMethodName, Span sourceSpan, ChangedLines changes) {
+            this(actionOrMethodName, sourceSpan, Optional.empty(), changes);
+        }
+
+        boolean showsChange() {
+            return listing().excerpts().stream().anyMatch(it -> !changes.markedIn(it).isEmpty());
         }
 
         Explanation listing() {

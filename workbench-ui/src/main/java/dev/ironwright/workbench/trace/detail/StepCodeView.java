@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.trace.detail;
 
-import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.workbench.code.EditSourceEvent;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
@@ -50,7 +49,7 @@ public final class StepCodeView extends VBox {
         debounceTimer = new PauseTransition(Duration.millis(debounceMillis));
         getStyleClass().add("code-spot");
         setMinWidth(0);
-        bodyPane.setMinWidth(0);
+        bodyPane.setMinSize(0, 0);
         fileLabel.getStyleClass().add("badge-quiet");
         var heading = Panes.headingLabel(title);
         heading.setMinWidth(USE_PREF_SIZE);
@@ -91,7 +90,7 @@ public final class StepCodeView extends VBox {
     }
 
     private void editFirstLine() {
-        if (currentLocation instanceof StepCodeLocation.Available(_, var span, _)) {
+        if (currentLocation instanceof StepCodeLocation.Available(_, var span, _, _)) {
             fireEvent(new EditSourceEvent(span.file(), span.firstLine()));
         }
     }
@@ -108,7 +107,7 @@ public final class StepCodeView extends VBox {
             case StepCodeLocation.Available code -> {
                 fileLabel.setText(
                         code.sourceSpan().file().simpleName() + " · " + code.actionOrMethodName());
-                showListing(code.listing());
+                showListing(code);
             }
             case StepCodeLocation.Unavailable(var reason) -> {
                 fileLabel.setText("");
@@ -122,12 +121,12 @@ public final class StepCodeView extends VBox {
         }
     }
 
-    private void showListing(Explanation explanation) {
+    private void showListing(StepCodeLocation.Available code) {
         if (editor == null) {
             editor = new CodeListingView(title, leadsToEditor);
             bodyPane.getChildren().addFirst(editor);
         }
         editor.setVisible(true);
-        editor.show(explanation);
+        editor.show(code.listing(), code.changes());
     }
 }

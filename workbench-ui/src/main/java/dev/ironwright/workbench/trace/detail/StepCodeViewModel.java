@@ -2,6 +2,7 @@ package dev.ironwright.workbench.trace.detail;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explainer;
 import dev.ironwright.invariants.report.explain.MissingFairness;
 import dev.ironwright.protocols.Action;
@@ -11,14 +12,16 @@ import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.BackgroundJob;
-import dev.ironwright.workbench.services.GeneratedImplementation;
+import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 
 import java.util.Optional;
 
@@ -29,26 +32,66 @@ public final class StepCodeViewModel {
     private static final StepCodeLocation NO_SELECTION =
             new StepCodeLocation.Unavailable("Select a step to see its code.");
 
-    private final BackendServices.CodeGenerator codeGenerator;
-    private final BackgroundJob<Void> generationJob;
+    private static final String SHOWS_GENERATED_KEY = "trace.generatedCode";
+
+    private final GeneratedStepCode generatedCode;
+    private final CorrectionViewModel correction;
     private final BackgroundJob<Void> fairnessJob;
     private final ExplainedCode stepCode;
     private final ExplainedCode claimCode;
     private final ReadOnlyStringWrapper fairness = new ReadOnlyStringWrapper("");
-    private final ReadOnlyObjectWrapper<StepCodeLocation> generatedCodeLocation =
-            new ReadOnlyObjectWrapper<>(NO_SELECTION);
+    private final BooleanProperty showsGeneratedCode = new SimpleBooleanProperty(true);
+    private final BooleanProperty concealsVariant = new SimpleBooleanProperty();
+    private final BooleanProperty isLastState = new SimpleBooleanProperty();
     private Optional<Loaded> loadedModel = Optional.empty();
     private Optional<Explainer> explainer = Optional.empty();
-    private Optional<GeneratedImplementation> implementation = Optional.empty();
-    private Optional<String> generationError = Optional.empty();
-    private Optional<Step> selectedStep = Optional.empty();
+    private ChangedLines changes = ChangedLines.NONE;
+    private Optional<DisplayedTrace> shownTrace = Optional.empty();
+    private Runnable showStepAgain = () -> {};
+    private boolean isVisible = true;
 
     public StepCodeViewModel(BackendServices.CodeGenerator codeGenerator, Threads threads) {
-        this.codeGenerator = codeGenerator;
-        generationJob = new BackgroundJob<>(threads);
+        generatedCode = new GeneratedStepCode(codeGenerator, threads);
+        correction = new CorrectionViewModel(threads);
         fairnessJob = new BackgroundJob<>(threads);
-        stepCode = new ExplainedCode(threads, NO_SELECTION);
-        claimCode = new ExplainedCode(threads, NO_SELECTION);
+        stepCode = new ExplainedCode(threads, NO_SELECTION, this::scheduleGeneration);
+        claimCode = new ExplainedCode(threads, NO_SELECTION, this::scheduleGeneration);
+        showsGeneratedCode.subscribe((_, _) -> scheduleGeneration());
+        concealsVariant.subscribe((_, _) -> {
+            loadedModel = Optional.empty();
+            shownTrace.ifPresent(this::showClaim);
+            showStepAgain.run();
+        });
+    }
+
+    /// Restores whether generated code is shown, and stores each later choice.
+    public void persistIn(Settings settings) {
+        settings.get(SHOWS_GENERATED_KEY)
+                .ifPresent(it -> showsGeneratedCode.set(!it.equals("false")));
+        showsGeneratedCode.subscribe(
+                (_, shows) -> settings.put(SHOWS_GENERATED_KEY, shows.toString()));
+    }
+
+    public BooleanProperty showsGeneratedCodeProperty() {
+        return showsGeneratedCode;
+    }
+
+    /// True while the user is to find a variant's bug without marks or its correction.
+    public BooleanProperty concealsVariantProperty() {
+        return concealsVariant;
+    }
+
+    public CorrectionViewModel correction() {
+        return correction;
+    }
+
+    ReadOnlyBooleanProperty lastStateProperty() {
+        return isLastState;
+    }
+
+    /// Why the model cannot be exported, or an empty text.
+    ReadOnlyStringProperty generationFailureProperty() {
+        return generatedCode.failureProperty();
     }
 
     /// The action in the model's source.
@@ -58,7 +101,7 @@ public final class StepCodeViewModel {
 
     /// The same action in the generated implementation.
     public ReadOnlyObjectProperty<StepCodeLocation> generatedCodeLocationProperty() {
-        return generatedCodeLocation.getReadOnlyProperty();
+        return generatedCode.locationProperty();
     }
 
     /// The claim that the trace violates, or the goal that it reaches.
@@ -75,6 +118,17 @@ public final class StepCodeViewModel {
     public void setVisible(boolean visible) {
         stepCode.setVisible(visible);
         claimCode.setVisible(visible);
+        isVisible = visible;
+        scheduleGeneration();
+    }
+
+    /// Generated code waits for the values of the step and the claim, so as not to delay them.
+    private void scheduleGeneration() {
+        boolean isExplaining = stepCode.isRunning() || claimCode.isRunning();
+        generatedCode.setActive(
+                isVisible && showsGeneratedCode.get() && !isExplaining,
+                stepCode.locationProperty().get() instanceof StepCodeLocation.Available code
+                        && code.showsChange());
     }
 
     /// Shows the code of the step that leads to a state of the trace, or else that of the setup.
@@ -83,18 +137,24 @@ public final class StepCodeViewModel {
                 stateIndex == 0
                         ? Optional.<Trace.Transition>empty()
                         : Optional.of(trace.transitions().get(stateIndex - 1));
-        selectedStep = transition.map(Trace.Transition::step);
+        showStepAgain = () -> showStep(model, trace, stateIndex);
+        isLastState.set(stateIndex == trace.length() - 1);
         var modelExplainer = selectModel(model.loadedModel());
-        stepCode.show(locateInModel(model.loadedModel(), selectedStep));
+        stepCode.show(locateInModel(model.loadedModel(), transition.map(Trace.Transition::step)));
         transition.ifPresent(it ->
                 stepCode.explain(() ->
                         modelExplainer.explainStep(
                                 model.instance(), trace.states().get(stateIndex - 1), it)));
-        generatedCodeLocation.set(locateInGeneratedCode());
+        scheduleGeneration();
+        generatedCode.select(
+                transition.map(it ->
+                        new GeneratedStepCode.Selection(
+                                model.instance(), trace.states().get(stateIndex - 1), it)));
     }
 
     public void showStep(DisplayedTrace shown, int stateIndex) {
         showStep(shown.configuredModel(), shown.trace(), stateIndex);
+        showStepAgain = () -> showStep(shown, stateIndex);
         if (stateIndex == 0 && shown.outcome() == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE) {
             stepCode.show(
                     new StepCodeLocation.Unavailable(
@@ -105,6 +165,8 @@ public final class StepCodeViewModel {
     /// Shows the claim that a trace is about, with its values at the end of the trace.
     public void showClaim(DisplayedTrace shown) {
         clearClaim();
+        shownTrace = Optional.of(shown);
+        correction.offer(shownTrace.filter(_ -> !concealsVariant.get()));
         var loaded = shown.configuredModel().loadedModel();
         var instance = shown.configuredModel().instance();
         var modelExplainer = selectModel(loaded);
@@ -129,17 +191,19 @@ public final class StepCodeViewModel {
     private Explainer selectModel(Loaded checkedModel) {
         if (loadedModel.filter(checkedModel::equals).isEmpty()) {
             loadedModel = Optional.of(checkedModel);
-            explainer = Optional.of(Explainer.of(checkedModel));
-            implementation = Optional.empty();
-            generationError = Optional.empty();
-            generateImplementation(checkedModel);
+            changes = concealsVariant.get() ? ChangedLines.NONE : ChangedLines.of(checkedModel);
+            explainer = Optional.of(Explainer.of(checkedModel, changes));
+            generatedCode.selectModel(checkedModel);
         }
         return explainer.orElseThrow();
     }
 
     public void clear() {
         stepCode.show(NO_SELECTION);
-        generatedCodeLocation.set(NO_SELECTION);
+        generatedCode.select(Optional.empty());
+        shownTrace = Optional.empty();
+        showStepAgain = () -> {};
+        correction.offer(shownTrace);
         clearClaim();
     }
 
@@ -149,25 +213,7 @@ public final class StepCodeViewModel {
         fairness.set("");
     }
 
-    private void generateImplementation(Loaded checkedModel) {
-        generationJob.start(
-                () -> codeGenerator.generate(checkedModel),
-                generatedCode -> {
-                    implementation = Optional.of(generatedCode);
-                    generatedCodeLocation.set(locateInGeneratedCode());
-                },
-                failure -> {
-                    generationError = Optional.of(generationErrorText(failure));
-                    generatedCodeLocation.set(locateInGeneratedCode());
-                });
-    }
-
-    private static String generationErrorText(Throwable failure) {
-        return "No code was generated: "
-                + (failure.getMessage() == null ? failure.toString() : failure.getMessage());
-    }
-
-    private static StepCodeLocation locateInModel(Loaded checkedModel, Optional<Step> step) {
+    private StepCodeLocation locateInModel(Loaded checkedModel, Optional<Step> step) {
         var modelClass = checkedModel.model().type();
         return switch (step.orElse(null)) {
             case null ->
@@ -179,65 +225,25 @@ public final class StepCodeViewModel {
             case Step.Drop _ ->
                     new StepCodeLocation.Unavailable(
                             "The network lost a packet; no model code runs.");
-            case Step.Environmental environmentStep ->
-                    noCodeForEnvironmentStep(environmentStep, "model code");
+            case Step.Environmental it ->
+                    new StepCodeLocation.Unavailable(
+                            "Environment step: %s; no model code runs.".formatted(it.words()));
         };
     }
 
-    private static StepCodeLocation locateAction(Loaded checkedModel, Action<?> action) {
+    private StepCodeLocation locateAction(Loaded checkedModel, Action<?> action) {
         return codeLocation(
                 action.getClass().getSimpleName(),
                 checkedModel.sources().locate(action.getClass()));
     }
 
-    private static StepCodeLocation codeLocation(String actionName, Optional<Span> span) {
+    private StepCodeLocation codeLocation(String actionName, Optional<Span> span) {
         return span.<StepCodeLocation>map(
-                        foundSpan -> new StepCodeLocation.Available(actionName, foundSpan))
+                        foundSpan -> new StepCodeLocation.Available(actionName, foundSpan, changes))
                 .orElseGet(() ->
                         new StepCodeLocation.Unavailable(
                                 ("The source of %s is unavailable because the model"
                                                 + " was loaded from compiled classes.")
                                         .formatted(actionName)));
-    }
-
-    private StepCodeLocation locateInGeneratedCode() {
-        return switch (selectedStep.orElse(null)) {
-            case null ->
-                    new StepCodeLocation.Unavailable(
-                            "Select a step to see the method that implements it.");
-            case Step.Taken(_, var action, _, _) ->
-                    locateGeneratedMethod(action.getClass().getSimpleName());
-            case Step.Shared(var action) ->
-                    locateGeneratedMethod(action.getClass().getSimpleName());
-            case Step.Drop _ ->
-                    new StepCodeLocation.Unavailable(
-                            "The network lost a packet; no generated code runs.");
-            case Step.Environmental environmentStep ->
-                    noCodeForEnvironmentStep(environmentStep, "generated code");
-        };
-    }
-
-    private static StepCodeLocation noCodeForEnvironmentStep(
-            Step.Environmental step, String codeDescription) {
-        return new StepCodeLocation.Unavailable(
-                "Environment step: %s; no %s runs.".formatted(step.words(), codeDescription));
-    }
-
-    private StepCodeLocation locateGeneratedMethod(String actionName) {
-        if (generationError.isPresent()) {
-            return new StepCodeLocation.Unavailable(generationError.get());
-        }
-        if (implementation.isEmpty()) {
-            return new StepCodeLocation.Unavailable("Generating the implementation…");
-        }
-        return implementation
-                .get()
-                .methodSpanOf(actionName)
-                .<StepCodeLocation>map(span -> new StepCodeLocation.Available(actionName, span))
-                .orElseGet(() ->
-                        new StepCodeLocation.Unavailable(
-                                "%s has no generated method. Code is generated only for"
-                                                .formatted(actionName)
-                                        + " local host actions and message handlers."));
     }
 }

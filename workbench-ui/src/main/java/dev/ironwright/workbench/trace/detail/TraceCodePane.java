@@ -2,28 +2,40 @@ package dev.ironwright.workbench.trace.detail;
 
 import atlantafx.base.theme.Styles;
 
+import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 
+import javafx.application.Platform;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/// The selected step's code above that of the trace's claim. The generated code replaces the
-/// claim on request.
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The selected step's code in the model and in the implementation, above the trace's claim.
+/// If three panes would be cramped, the claim appears only in the last state.
 public final class TraceCodePane extends VBox {
+    private static final double HEIGHT_FOR_THREE_PANES = 720;
+
     private final StepCodeViewModel viewModel;
     private final SplitPane split;
-    private final StackPane lowerPane = new StackPane();
+    private final Label failureLabel = new Label();
+    private final StepCodeView stepView;
     private final StepCodeView claimView;
     private final StepCodeView generatedView;
     private final ToggleButton generatedButton = new ToggleButton("Show generated code");
 
-    public TraceCodePane(StepCodeViewModel viewModel) {
+    public TraceCodePane(StepCodeViewModel viewModel, Node correctionBar) {
         this.viewModel = viewModel;
-        var stepView = StepCodeView.ofModel(viewModel.modelCodeLocationProperty());
+        generatedButton
+                .selectedProperty()
+                .bindBidirectional(viewModel.showsGeneratedCodeProperty());
+        stepView = StepCodeView.ofModel(viewModel.modelCodeLocationProperty());
         claimView = StepCodeView.ofClaim(viewModel.claimCodeLocationProperty());
         generatedView =
                 new StepCodeView(
@@ -36,7 +48,14 @@ public final class TraceCodePane extends VBox {
         generatedButton.setId("show-generated-code");
         generatedButton.getStyleClass().addAll(Styles.FLAT, "heading", "diagram-choice");
         stepView.addToHeader(generatedButton);
-        lowerPane.getChildren().addAll(claimView, generatedView);
+        failureLabel.setId("no-generated-code");
+        failureLabel.setMaxWidth(Double.MAX_VALUE);
+        viewModel
+                .generationFailureProperty()
+                .subscribe(reason -> {
+                    failureLabel.setText(reason);
+                    Buttons.setHelpText(failureLabel, reason);
+                });
         split = Panes.verticalSplit(stepView);
         VBox.setVgrow(split, Priority.ALWAYS);
 
@@ -47,26 +66,50 @@ public final class TraceCodePane extends VBox {
         fairnessLabel.setMinHeight(USE_PREF_SIZE);
         fairnessLabel.textProperty().bind(viewModel.fairnessProperty());
         viewModel.fairnessProperty().subscribe(it -> Panes.setShown(fairnessLabel, !it.isEmpty()));
-        getChildren().addAll(fairnessLabel, split);
+        getChildren().addAll(correctionBar, fairnessLabel, split, failureLabel);
         // The headers must not limit the zoom of the window.
         setMinSize(120, 0);
         split.setMinWidth(0);
-        lowerPane.setMinWidth(0);
-        generatedButton.selectedProperty().subscribe(_ -> updateLowerPane());
-        viewModel.claimCodeLocationProperty().subscribe(_ -> updateLowerPane());
+        generatedButton.selectedProperty().subscribe(_ -> updatePanes());
+        viewModel.claimCodeLocationProperty().subscribe(_ -> updatePanes());
+        viewModel.generationFailureProperty().subscribe(_ -> updatePanes());
+        viewModel.lastStateProperty().subscribe(_ -> updatePanes());
+        heightProperty().subscribe(_ -> Platform.runLater(this::updatePanes));
     }
 
-    private void updateLowerPane() {
-        boolean showsGenerated = generatedButton.isSelected();
+    private void updatePanes() {
+        boolean hasFailed = !viewModel.generationFailureProperty().get().isEmpty();
+        boolean showsGenerated = generatedButton.isSelected() && !hasFailed;
         boolean hasClaim =
                 viewModel.claimCodeLocationProperty().get() instanceof StepCodeLocation.Available;
-        Panes.setShown(generatedView, showsGenerated);
-        Panes.setShown(claimView, !showsGenerated);
-        if (!showsGenerated && !hasClaim) {
-            split.getItems().remove(lowerPane);
-        } else if (!split.getItems().contains(lowerPane)) {
-            split.getItems().add(lowerPane);
-            split.setDividerPositions(0.5);
+        boolean hasRoom = !showsGenerated || getHeight() >= HEIGHT_FOR_THREE_PANES;
+        Panes.setShown(failureLabel, generatedButton.isSelected() && hasFailed);
+        var panes = new ArrayList<Node>(List.of(stepView));
+        if (showsGenerated) {
+            panes.add(generatedView);
         }
+        if (hasClaim && (hasRoom || viewModel.lastStateProperty().get())) {
+            panes.add(claimView);
+        }
+        if (!panes.equals(split.getItems())) {
+            showPanes(panes);
+        }
+    }
+
+    /// Changes the panes one by one, so that the focus stays on the page and keys still work.
+    private void showPanes(List<Node> panes) {
+        if (split.getItems().stream().anyMatch(it -> it.isFocusWithin() && !panes.contains(it))) {
+            requestFocus();
+        }
+        split.getItems().retainAll(panes);
+        for (int i = 1; i < panes.size(); i++) {
+            if (!split.getItems().contains(panes.get(i))) {
+                split.getItems().add(i, panes.get(i));
+            }
+        }
+        split.setDividerPositions(
+                IntStream.range(1, panes.size())
+                        .mapToDouble(i -> (double) i / panes.size())
+                        .toArray());
     }
 }
