@@ -75,6 +75,8 @@ class ExportedPageTest {
                 seen.get("second").getAsString(), "bounds.guests is false", DoorModel.MARKUP);
         assertContains(seen.get("last").getAsString(), "count() < 2 is false");
         assertContains(seen.get("taken").getAsString(), "return to(new Room(self.count + 1))");
+        assertContains(seen.get("second").getAsString(), "Step enter(");
+        assertContains(seen.get("taken").getAsString(), "Step.taken()");
         assertFalse(seen.get("taken").getAsString().contains("is full"));
         assertContains(seen.get("state").getAsString(), "1 2", DoorModel.MARKUP);
         assertContains(
@@ -137,7 +139,12 @@ class ExportedPageTest {
         assertFalse(failed.contains(">proved<"));
 
         DoorModel.weakenClaim(folder);
-        assertContains(export("prove", folder, "proof.html"), ">proved<", "Trusted", "record Fits");
+        assertContains(
+                export("prove", folder, "proof.html"),
+                ">proved<",
+                "Trusted",
+                "record Fits",
+                "Step enter(");
         assertContains(
                 run("prove", folder, "--save-as", "a.svg").unwrappedErr(), "ends with .html");
     }
@@ -152,11 +159,33 @@ class ExportedPageTest {
         var trace = saveTrace(folder);
 
         var page = export("trace", trace, "bug.html");
-        assertContains(page, "record Enter", "hidden files");
+        assertContains(page, "record Enter", "hidden files", "generated code is omitted");
+        assertFalse(page.contains("Step enter("), page);
         assertFalse(page.contains("fits.") || page.contains("count()"), page);
 
         Files.writeString(
                 handout.resolve("Door.java"), "// gap: all\n" + DoorModel.PROTOCOL + "// end\n");
         assertFalse(export("trace", trace, "bug.html").contains("bounds.guests"));
+    }
+
+    @Test
+    void variantIsMarkedAndCorrectedExceptInALab() throws IOException {
+        Files.writeString(
+                DoorModel.writeTo(folder).resolve("Door.open.variant"),
+                """
+                set: guests=1
+
+                - if (self.count >= bounds.guests) return skip("is full");
+                """);
+        var trace = folder.resolve("bug.itf.json");
+        run("check", folder.resolve("Door.java") + ":open", "--trace", trace);
+        assertContains(
+                export("trace", trace, "bug.html"),
+                "rejects step 3: Enter is disabled (is full).",
+                "skip(\"is full\");</del>",
+                "skipped(\"is full\");</del>");
+
+        Files.writeString(folder.resolve("lab.json"), "{}");
+        assertFalse(export("trace", trace, "lab.html").contains("is full"));
     }
 }

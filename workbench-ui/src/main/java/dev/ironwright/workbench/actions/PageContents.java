@@ -95,6 +95,9 @@ record PageContents(WindowState workbench) {
     private SummaryBuilder resultsOf(ConfiguredModel subject) {
         var model = subject.loadedModel();
         var summary = new SummaryBuilder(model, subject.instance());
+        if (workbench.trace().codeViewModel().concealsVariantProperty().get()) {
+            summary.concealVariant();
+        }
         if (!isCurrent(model)) {
             summary.addRemark(
                     Sentence.caution(

@@ -70,7 +70,7 @@ public final class ModelPage {
     }
 
     private void addSections(ModelSummary summary) {
-        var listing = new SourceListing(summary.model());
+        var listing = new SourceListing(summary);
         var introduction = listing.commentOf(summary.model().model().type());
         if (!introduction.isEmpty()) {
             sections.add(new Section("model", "Model", introduction));
@@ -92,6 +92,7 @@ public final class ModelPage {
         sections.add(
                 new Section("assumptions", "Bounds and assumptions", assumptionsHtml(summary)));
         sections.add(new Section("code", "Code", listing.render()));
+        sections.add(new Section("generated", "Generated code", listing.renderGenerated()));
     }
 
     private static String claimHtml(

@@ -1,14 +1,17 @@
 package dev.ironwright.invariants.report.page;
 
 import dev.ironwright.invariants.report.ExportableSources;
+import dev.ironwright.invariants.report.document.ModelSummary;
+import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.protocols.Values;
-import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.loader.Span;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The source files of a page. Each appears once, and the page's script copies excerpts from it.
 final class SourceListing {
@@ -18,9 +21,17 @@ final class SourceListing {
     private final Sources sources;
     private final List<SourceFile> files;
 
-    SourceListing(Loaded model) {
-        sources = model.sources();
-        files = ExportableSources.of(model);
+    private final ChangedLines modelChanges;
+    private final ModelSummary.GeneratedCode generated;
+
+    SourceListing(ModelSummary summary) {
+        sources = summary.model().sources();
+        files = ExportableSources.of(summary.model());
+        modelChanges = summary.changes();
+        generated = summary.generatedCode();
+        if (omitsFiles() && !generated.files().isEmpty()) {
+            throw new IllegalArgumentException("the generated code would reveal omitted sources");
+        }
     }
 
     boolean omitsFiles() {
@@ -32,7 +43,18 @@ final class SourceListing {
     }
 
     boolean contains(SourceFile file) {
-        return files.contains(file);
+        return files.contains(file) || generated.files().contains(file);
+    }
+
+    /// Returns a file's position on the page, where the generated files follow the model's.
+    private int indexOf(SourceFile file) {
+        return files.contains(file)
+                ? files.indexOf(file)
+                : files.size() + generated.files().indexOf(file);
+    }
+
+    private ChangedLines changesOf(SourceFile file) {
+        return files.contains(file) ? modelChanges : generated.changes();
     }
 
     /// Returns a type's doc comment as HTML, or nothing if its file is omitted.
@@ -57,14 +79,32 @@ final class SourceListing {
 <div class="code" data-file="%1$s">%4$s</div>
 """
                 .formatted(
-                        files.indexOf(excerpt.file()),
+                        indexOf(excerpt.file()),
                         excerpt.lines().getFirst().number(),
                         Html.escape(excerpt.file().simpleName()),
-                        Html.join(excerpt.lines(), SourceListing::lineHtml));
+                        linesHtml(excerpt));
+    }
+
+    private String linesHtml(Explanation.Excerpt excerpt) {
+        var file = excerpt.file();
+        var changes = changesOf(file).markedIn(excerpt);
+        return Html.join(
+                excerpt.lines(),
+                line ->
+                        removedHtml(changes, file, line.number())
+                                + lineHtml(line, changes.added(file).contains(line.number())));
+    }
+
+    private static String removedHtml(ChangedLines changes, SourceFile file, int nextLine) {
+        return Html.join(
+                changes.removedBefore(file, nextLine),
+                text ->
+                        "<del class=\"line\" data-before=\"%s\">%s</del>"
+                                .formatted(nextLine, Html.escape(text.replace("\t", "    "))));
     }
 
     /// The executed columns are counted from the end of the indentation.
-    private static String lineHtml(Explanation.Line line) {
+    private static String lineHtml(Explanation.Line line, boolean isAdded) {
         var columns =
                 Values.map(
                         line.taken(),
@@ -72,9 +112,10 @@ final class SourceListing {
                                 List.of(
                                         it.start() - line.indentation(),
                                         it.end() - line.indentation()));
-        return "<div data-number=\"%s\"%s></div>"
+        return "<div data-number=\"%s\"%s%s></div>"
                         .formatted(
                                 line.number(),
+                                isAdded ? " class=\"added\"" : "",
                                 columns.isEmpty() ? "" : " data-taken=\"" + columns + "\"")
                 + Html.join(line.notes(), SourceListing::noteHtml);
     }
@@ -96,15 +137,43 @@ final class SourceListing {
                 omitsFiles()
                         ? Html.element("p", "The lab's hidden files and solutions are omitted.")
                         : "";
-        return notice + Html.join(files, this::fileHtml);
+        var legend =
+                modelChanges.isEmpty()
+                        ? ""
+                        : Html.element(
+                                "p", "+ and − mark the lines that the variant adds and removes.");
+        return notice
+                + legend
+                + Html.join(files, it -> fileHtml(it, files.size() <= MAX_OPEN_FILES));
     }
 
-    private String fileHtml(SourceFile file) {
+    String renderGenerated() {
+        var introduction =
+                generated.files().isEmpty()
+                        ? generated.notice()
+                        : "These classes implement the model's hosts and types. An export adds the"
+                                + " rest of the project, and tests it.";
+        return Html.element("p", introduction)
+                + Html.join(generated.files(), it -> fileHtml(it, false));
+    }
+
+    private String fileHtml(SourceFile file, boolean isOpen) {
+        var changes = changesOf(file);
+        var lines = file.lines();
+        var removedLines =
+                IntStream.rangeClosed(1, lines.size() + 1)
+                        .mapToObj(line -> removedHtml(changes, file, line))
+                        .collect(Collectors.joining());
         // A browser drops the first line break of a pre element.
-        return "<details class=\"file\"%s>%s<pre class=\"code\">\n%s</pre></details>\n"
+        return """
+        <details class="file"%s>%s<pre class="code" data-added="%s">
+        %s</pre>%s</details>
+        """
                 .formatted(
-                        files.size() <= MAX_OPEN_FILES ? " open" : "",
+                        isOpen ? " open" : "",
                         Html.element("summary", file.simpleName()),
-                        Html.escape(String.join("\n", file.lines())));
+                        changes.added(file),
+                        Html.escape(String.join("\n", lines)),
+                        removedLines);
     }
 }

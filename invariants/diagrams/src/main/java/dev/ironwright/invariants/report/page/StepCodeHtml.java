@@ -13,7 +13,7 @@ import dev.ironwright.protocols.model.Mistake;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// Renders the code of each step of a trace, and of the claims that its end violates.
+/// Renders the model's and the generated code of each step, and the claims that a trace violates.
 
 public final class StepCodeHtml {
 
@@ -23,8 +23,8 @@ public final class StepCodeHtml {
 
     private StepCodeHtml(ModelSummary summary) {
         this.summary = summary;
-        explainer = Explainer.of(summary.model());
-        listing = new SourceListing(summary.model());
+        explainer = Explainer.of(summary.model(), summary.changes());
+        listing = new SourceListing(summary);
     }
 
     /// Returns one element for each state of the summary's trace.
@@ -48,8 +48,22 @@ public final class StepCodeHtml {
                             .orElseGet(() -> plainCode(transition.step())));
             before = transition.after();
         }
+        for (int i = 0; i < panes.size(); i++) {
+            panes.set(i, "<div class=\"pane\">" + panes.get(i) + "</div>" + generatedHtml(i));
+        }
         panes.add(panes.removeLast() + Html.join(summary.claims(), it -> violationHtml(it, trace)));
         return Html.join(panes, it -> "<div hidden>" + it + "</div>\n");
+    }
+
+    private String generatedHtml(int stateIndex) {
+        var generated = summary.generatedCode();
+        if (generated.files().isEmpty()) {
+            return Html.element("p", generated.notice());
+        }
+        return Optional.ofNullable(generated.stepsByState().get(stateIndex))
+                .flatMap(this::explainedCode)
+                .map(html -> "<div class=\"pane generated\">" + html + "</div>")
+                .orElse("");
     }
 
     private String violationHtml(ModelSummary.ClaimLine line, Trace trace) {
@@ -60,7 +74,7 @@ public final class StepCodeHtml {
         return explainer
                 .explainClaim(summary.instance(), trace, line.claim().name())
                 .flatMap(this::explainedCode)
-                .map(html -> "<div class=\"violation bad\">" + html + "</div>")
+                .map(html -> "<div class=\"pane violation bad\">" + html + "</div>")
                 .orElse("");
     }
 

@@ -44,6 +44,11 @@ all(".file pre").forEach((listing, file) => {
   const lines = highlight(source);
   lines.forEach(line => line.id = `f${file}-${line.dataset.number}`);
   listing.replaceChildren(...lines);
+  JSON.parse(listing.dataset.added).forEach(number => lines[number - 1].classList.add("added"));
+  for (const removed of all("del", listing.parentNode)) {
+    removed.style.setProperty("--indent", indentOf(removed.textContent));
+    listing.insertBefore(removed, lines[removed.dataset.before - 1] ?? null);
+  }
 });
 
 // A browser without custom highlights shows the values, but not the path.
@@ -66,8 +71,10 @@ function fillExcerpts(root) {
     let margin, indent;
     for (const row of excerpt.children) {
       if (row.dataset.number) {
-        row.className = "line";
+        row.classList.add("line");
         row.append(...byId(`f${excerpt.dataset.file}-${row.dataset.number}`).cloneNode(true).childNodes);
+      }
+      if (row.matches(".line")) {
         const original = indentOf(row.textContent);
         margin ??= original;
         indent = Math.ceil(Math.max(0, original - margin) / 2);
@@ -80,6 +87,15 @@ function fillExcerpts(root) {
     }
     excerpt.classList.add("filled");
   }
+  all(".pane", root).forEach(scrollToStatement);
+}
+
+// Scrolls to a variant's change, or else to the last statement that the first method reached.
+function scrollToStatement(pane) {
+  const change = pane.querySelector(".added[data-taken]") ?? pane.querySelector("del");
+  const line = change ?? all(".code:first-of-type [data-taken]", pane).at(-1);
+  const roomBelow = change ? pane.clientHeight / 3 : 40;
+  if (line) pane.scrollTop = line.offsetTop + line.offsetHeight + roomBelow - pane.clientHeight;
 }
 
 all(".claim").forEach(fillExcerpts);

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
+import dev.ironwright.invariants.internal.code.Correction;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
@@ -25,6 +26,7 @@ import dev.ironwright.invariants.report.document.ModelSummary;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.SourceWarnings;
 import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
@@ -52,6 +54,7 @@ public final class SummaryBuilder {
     private final List<Sentence> remarks = new ArrayList<>();
     private Optional<Trace> trace = Optional.empty();
     private Optional<ReportDocument> proof = Optional.empty();
+    private boolean concealsVariant;
 
     public SummaryBuilder(Loaded model, Instance instance) {
         this.model = model;
@@ -62,6 +65,11 @@ public final class SummaryBuilder {
     public void addStatus(String claimName, ClaimStatus status) {
         statuses.merge(
                 claimName, status, (known, added) -> known.verdict().isFailure() ? known : added);
+    }
+
+    /// Omits the marks on a variant's lines, and the step that its correction rejects.
+    public void concealVariant() {
+        concealsVariant = true;
     }
 
     public void addRemark(Sentence remark) {
@@ -221,6 +229,11 @@ public final class SummaryBuilder {
         SourceWarnings.of(model)
                 .texts()
                 .forEach(it -> sentences.add(Sentence.caution("Warning: ", it + ".")));
+        trace.filter(_ -> !concealsVariant)
+                .flatMap(it -> Correction.of(model, instance, it))
+                .filter(it -> it.rejectedIndex().isPresent())
+                .ifPresent(it -> sentences.add(new Sentence(Severity.NEUTRAL, "", it.describe())));
+        var changes = concealsVariant ? ChangedLines.NONE : ChangedLines.of(model);
         return new ModelSummary(
                 model,
                 instance,
@@ -228,7 +241,9 @@ public final class SummaryBuilder {
                 sentences.stream().distinct().toList(),
                 claims,
                 InstanceAssumptions.of(instance),
-                proof);
+                proof,
+                changes,
+                PageImplementation.of(model, instance, trace, !changes.isEmpty()));
     }
 
     private ModelSummary.ClaimLine toLine(ClaimType claim) {

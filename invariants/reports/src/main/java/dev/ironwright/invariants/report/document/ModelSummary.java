@@ -2,7 +2,10 @@ package dev.ironwright.invariants.report.document;
 
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.Sentence;
+import dev.ironwright.invariants.report.explain.ChangedLines;
+import dev.ironwright.invariants.report.explain.Explanation;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 
@@ -16,6 +19,7 @@ import java.util.Optional;
 /// @param verdicts the overall results, followed by any warnings
 /// @param assumptions descriptions of the instance's bounds, network and so on, by topic
 /// @param proof the report of a proof attempt, which may have failed
+/// @param changes the lines of the model to mark as those of its variant
 public record ModelSummary(
         Loaded model,
         Instance instance,
@@ -23,7 +27,23 @@ public record ModelSummary(
         List<Sentence> verdicts,
         List<ClaimLine> claims,
         Map<String, List<String>> assumptions,
-        Optional<ReportDocument> proof) {
+        Optional<ReportDocument> proof,
+        ChangedLines changes,
+        GeneratedCode generatedCode) {
+
+    /// The generated classes of the model's hosts and types.
+    ///
+    /// @param stepsByState the code of each step that has any, by the index of the next state
+    /// @param notice why there are no files, or an empty text
+    public record GeneratedCode(
+            List<SourceFile> files,
+            ChangedLines changes,
+            Map<Integer, Explanation> stepsByState,
+            String notice) {
+        public static GeneratedCode missing(String notice) {
+            return new GeneratedCode(List.of(), ChangedLines.NONE, Map.of(), notice);
+        }
+    }
 
     /// A claim with its status.
     ///
