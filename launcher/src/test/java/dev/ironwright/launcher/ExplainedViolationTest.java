@@ -53,6 +53,12 @@ class ExplainedViolationTest {
         int start = output.indexOf("Why MutualExclusion is false (Lock.java):");
         assertTrue(start > 0 && start < output.indexOf("Violated: "), output);
         assertTrue(output.substring(start).contains(" is true"), output);
+        assertTrue(
+                output.substring(start)
+                        .contains(
+                                "The corrected model rejects step 2: its state differs in"
+                                        + " host0.held."),
+                output);
         assertTrue(snapshots.contains(output.substring(0, start)), output);
     }
 

@@ -1,5 +1,7 @@
 package dev.ironwright.launcher.cli.common;
 
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.internal.code.Correction;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
@@ -12,6 +14,7 @@ import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +49,25 @@ public record ExplainedReport(Console console, Loaded model) {
                             .ifPresent(it -> printExplanation(claimName(trace), it));
                 }
             }
+            if (block instanceof DocumentBlock.FullTrace(_, var instance, var trace)) {
+                pending.addAll(rejectedStep(instance, trace.trace()));
+            }
         }
         console.print(new ReportDocument(pending, document.warnings(), document.conclusion()));
+    }
+
+    /// For a seeded bug, names the first step that the corrected model rejects, if there is one.
+    public List<DocumentBlock> rejectedStep(Instance instance, Trace trace) {
+        if (!console.processEnvironment().explainsViolations()) {
+            return List.of();
+        }
+        return Correction.of(model, instance, trace)
+                .filter(it -> it.rejectedIndex().isPresent())
+                .map(it ->
+                        List.<DocumentBlock>of(
+                                DocumentBlock.Text.of(it.describe()),
+                                new DocumentBlock.VerticalGap()))
+                .orElse(List.of());
     }
 
     /// The report itself explains refinements and histories, which the checker decides.

@@ -6,6 +6,7 @@ import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.overview.TraceOverview;
+import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.invariants.report.text.OverviewText;
 import dev.ironwright.invariants.report.text.TraceText;
@@ -13,6 +14,7 @@ import dev.ironwright.launcher.cli.common.ClassPathOption;
 import dev.ironwright.launcher.cli.common.Command;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
+import dev.ironwright.launcher.cli.common.ExplainedReport;
 import dev.ironwright.launcher.cli.common.ModelChoice;
 import dev.ironwright.launcher.cli.common.OptionSpecs;
 import dev.ironwright.launcher.cli.common.OutputFile;
@@ -179,6 +181,10 @@ public final class TraceCommand implements Command {
         var replayResult = new ItfReplay(loadedModel.instance()).replay(itfFile.trace());
         if (replayResult instanceof ItfReplay.ReplayResult.Accepted(var trace)) {
             printOverview(itfFile.subjectOf(loadedModel.instance(), trace), groupField, console);
+            var rejection =
+                    new ExplainedReport(console, loadedModel.compiledModel())
+                            .rejectedStep(loadedModel.instance(), trace);
+            console.print(new ReportDocument(rejection, List.of(), List.of()));
         }
         console.print(
                 new ReplayText(modelChoice.modelName(), loadedModel.instance(), console.outStyle())
