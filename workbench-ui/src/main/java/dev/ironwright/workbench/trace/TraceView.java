@@ -183,7 +183,12 @@ public final class TraceView extends StackPane {
 
     /// Moves the focus to the diagram, so that the arrow keys navigate the trace.
     public void focusStepList() {
-        (sequenceView.isVisible() ? sequenceView : this).requestFocus();
+        var diagram = sequenceView.isVisible() ? sequenceView : lookup(".overview-grid");
+        // A hidden diagram leaves the focus on the page.
+        requestFocus();
+        if (diagram != null) {
+            diagram.requestFocus();
+        }
         positionDividersOnce();
     }
 
