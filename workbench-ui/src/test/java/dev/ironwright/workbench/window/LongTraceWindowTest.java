@@ -190,6 +190,7 @@ class LongTraceWindowTest {
                 window.model().searchRun().stateProperty(), RunState.Finished.class::isInstance);
         window.awaitFocus(".trace");
         assertTrue(window.model().trace().displayedTraceProperty().get().isPresent());
+        window.click("#show-sequence");
     }
 
     private static void watch(OpenWindow window, String expression) {
