@@ -20,6 +20,9 @@ final class KeySteps {
     /// The factor for each selected step of the same action and view.
     private static final double REPETITION_FACTOR = 0.55;
 
+    /// The score of any change. Repetitions of one action soon fall below it.
+    private static final double MIN_SCORE = 0.1;
+
     private final List<OverviewStep> steps;
     private final List<View> views;
     private final ClaimReads claim;
@@ -87,7 +90,7 @@ final class KeySteps {
                             .filter(i -> !selected.get(i))
                             .reduce((i, j) -> scores[j] > scores[i] ? j : i)
                             .orElseThrow();
-            if (scores[best] == 0) {
+            if (scores[best] < MIN_SCORE) {
                 break;
             }
             selected.set(best);
@@ -117,7 +120,7 @@ final class KeySteps {
 
     private double weight(FieldChange change, int index) {
         if (!change.isRelevant()) {
-            return StateField.holdsData(change.after()) ? 1 : 0.1;
+            return StateField.holdsData(change.after()) ? 1 : MIN_SCORE;
         }
         return isRoleOrView(change, index) ? 1 : 4;
     }
