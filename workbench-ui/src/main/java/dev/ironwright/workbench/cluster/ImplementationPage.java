@@ -48,6 +48,7 @@ public final class ImplementationPage extends VBox {
                 });
         var header = new HBox(new HBox(projectButton, clusterButton), Panes.spacer());
         header.getChildren().addAll(buttons);
+        header.setFillHeight(false);
         header.setAlignment(Pos.CENTER_LEFT);
         header.getStyleClass().add("pane-head");
         getChildren().addAll(header, projectView, clusterView);

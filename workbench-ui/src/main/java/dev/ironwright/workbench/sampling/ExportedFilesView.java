@@ -25,7 +25,6 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -57,7 +56,7 @@ final class ExportedFilesView extends SplitPane {
         contents.setId("export-preview");
         var count = TextFormat.formatCount(project.filePaths().size(), "file");
         getItems().addAll(column(Panes.headingLabel(count), tree), column(pathLabel, contents));
-        Panes.setInitialDividers(this, 0.28);
+        Panes.setInitialDividers(this, 0.25);
         tree.getSelectionModel()
                 .selectedItemProperty()
                 .subscribe(item -> {
@@ -67,8 +66,8 @@ final class ExportedFilesView extends SplitPane {
                     }
                 });
         project.filePaths().stream()
-                .filter(it -> it.endsWith(".java"))
-                .min(Comparator.comparing(it -> !it.contains("/Running")))
+                .filter(project.hostPaths()::contains)
+                .findFirst()
                 .map(pathsByItem.inverse()::get)
                 .ifPresent(tree.getSelectionModel()::select);
     }

@@ -56,7 +56,7 @@ import java.util.stream.Collectors;
 /// Works through failed proofs of a model with two files.
 class FailedProofWindowTest {
 
-    private static final String MODEL =
+    static final String MODEL =
             """
             import dev.ironwright.protocols.*;
             public final class Oven implements Protocol<Oven.Bounds> {
@@ -288,7 +288,7 @@ class FailedProofWindowTest {
                     Fx.call(window.model().claims().proof()::currentReport)
                             .toString()
                             .contains("Why Cools holds"));
-            assertExportRepeatsTheProof(window);
+            ExportedProofTest.assertExportRepeatsTheProof(window, settingsFolder);
         }
         try (var window = open(MODEL, LOCKED)) {
             window.until("the outdated proof", () -> window.shows("#proof-outdated"));
@@ -298,54 +298,6 @@ class FailedProofWindowTest {
             assertEquals(ClaimVerdict.NOT_CHECKED, verdict(window, "Safe"));
             assertEquals(Optional.empty(), Fx.call(window.model().claims().proof()::currentReport));
         }
-    }
-
-    private void assertExportRepeatsTheProof(OpenWindow window) {
-        window.chooseFolder(settingsFolder);
-        window.click("#banner-export");
-        var export = window.model().analyses().codeGeneration();
-        Fx.awaitUntimed(export.reportLinesProperty(), it -> !it.isEmpty());
-        window.until(
-                "the code",
-                () -> window.shows("#export-files") && !window.shows("#export-preview .text-area"));
-        window.screenshot("implementation");
-        window.clickLine("#export-files", "src/");
-        window.press(KeyCode.LEFT);
-        window.clickLine("#export-files", "README.md");
-        window.until("the README", () -> window.shows("#export-preview .text-area"));
-        var readme =
-                Fx.call(() -> ((TextArea) window.node("#export-preview .text-area")).getText());
-        for (var name : List.of("Safe", "Cools")) {
-            assertTrue(
-                    readme.lines().anyMatch(it -> it.contains(name) && it.contains("**proved**")),
-                    readme);
-        }
-        assertEquals(List.of(), Fx.call(window.model().claims()::restoredProofs));
-    }
-
-    @Tag("integration")
-    @Test
-    void exportWarnsOfAProofThatItCannotRepeat() throws IOException {
-        var file = Files.writeString(folder.resolve("Oven.java"), MODEL).toString();
-        var loaded = Loader.load(file);
-        var instance = loaded.model().within(Map.of(), Optional.empty());
-        var proof =
-                new RepeatableProof(
-                        ProofMethod.PROVE,
-                        List.of(),
-                        ProofRequest.Scope.ALL,
-                        Duration.ofMillis(1),
-                        false,
-                        List.of("Safe"));
-        var export =
-                new BackgroundAnalyses(ManualExecutors.immediate(), (_, _) -> {}, _ -> {})
-                        .codeExport();
-        export.start(
-                new ConfiguredModel(file, loaded, instance, Plan.DEFAULT, ""),
-                new ExportedProofs(ClaimEvidence.NONE, List.of(proof)),
-                new CodeGeneration.OutputOptions(settingsFolder, false, false, ""));
-        var banner = export.bannerProperty().get().orElseThrow();
-        assertTrue(banner.warnings().contains("lacks the proof of Safe"), banner::toString);
     }
 
     @Test

@@ -124,15 +124,7 @@ class OtherBoundsWindowTest {
             assertTrue(window.text(".banner-headline").endsWith("but the model fails its check"));
             window.click("#export-folder");
             var project = window.shownFolder().orElseThrow();
-            window.until(
-                    "the preview",
-                    () ->
-                            window.shows("#export-preview .code-gutter")
-                                    && !window.shows("#export-preview .text-area"));
-            assertEquals(
-                    Files.readString(project.resolve(window.text("#export-path"))),
-                    Fx.call(() ->
-                            ((CodeArea) window.node("#export-preview .code-area")).getText()));
+            assertPreviewShowsAHostClass(window, project);
             var filePaths =
                     window.model()
                             .analyses()
@@ -173,5 +165,13 @@ class OtherBoundsWindowTest {
             window.setBound("rounds", "4");
             assertFalse(Fx.call(() -> window.shows(".banner")));
         }
+    }
+
+    private static void assertPreviewShowsAHostClass(OpenWindow window, Path project)
+            throws IOException {
+        window.until("the preview", () -> !window.shows("#export-preview .text-area"));
+        var code = Fx.call(() -> ((CodeArea) window.node("#export-preview .code-area")).getText());
+        assertEquals(Files.readString(project.resolve(window.text("#export-path"))), code);
+        assertTrue(code.contains("public Step "), code);
     }
 }

@@ -35,7 +35,12 @@ public record GenerationResult(
     ///
     /// @param filePaths the generated files, relative to the folder
     /// @param nextCommands the shell commands that build the project and start a server
-    public record WrittenProject(Path folder, List<String> filePaths, List<String> nextCommands) {
+    /// @param hostPaths the files with the classes of the roles
+    public record WrittenProject(
+            Path folder,
+            List<String> filePaths,
+            List<String> nextCommands,
+            List<String> hostPaths) {
 
         static WrittenProject of(GeneratedProject project, Path folder) {
             var commands =
@@ -51,7 +56,11 @@ public record GenerationResult(
             return new WrittenProject(
                     folder,
                     project.files().stream().map(GeneratedFile::path).toList(),
-                    List.copyOf(commands));
+                    List.copyOf(commands),
+                    project.hosts().values().stream()
+                            .map(it -> "src/main/java/" + it.replace('.', '/') + ".java")
+                            .sorted()
+                            .toList());
         }
     }
 
