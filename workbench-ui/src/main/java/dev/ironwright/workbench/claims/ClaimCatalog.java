@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.prover.ProofOutline;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Values;
@@ -28,6 +29,7 @@ final class ClaimCatalog {
     private Optional<Loaded> model = Optional.empty();
     private Optional<Loaded> modelWithLemmas = Optional.empty();
     private List<Entry> entries = List.of();
+    private ProofOutline outline = ProofOutline.NONE;
     private boolean listsLemmas;
 
     /// A claim or lemma.
@@ -50,11 +52,16 @@ final class ClaimCatalog {
         return entries;
     }
 
+    ProofOutline outline() {
+        return outline;
+    }
+
     Optional<Loaded> model() {
         return model;
     }
 
     void clear() {
+        outline = ProofOutline.NONE;
         job.discardRun();
         waitingCallbacks.clear();
         model = Optional.empty();
@@ -78,6 +85,7 @@ final class ClaimCatalog {
         model = Optional.of(version);
         modelWithLemmas = model.filter(_ -> !mayHaveLemmas);
         entries = Values.concat(entriesOf(version), earlierLemmas);
+        outline = mayHaveLemmas ? outline : ProofOutline.of(version.model());
         retryWaitingCallbacks();
         setListsLemmas(listsLemmas);
     }
@@ -112,6 +120,7 @@ final class ClaimCatalog {
     private void showLemmas(Loaded completeModel) {
         modelWithLemmas = Optional.of(completeModel);
         entries = entriesOf(completeModel);
+        outline = ProofOutline.of(completeModel.model());
         onLemmasFound.run();
         retryWaitingCallbacks();
     }

@@ -4,6 +4,7 @@ import dev.ironwright.invariants.internal.status.ClaimStatus;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.invariants.report.TextFormat;
 
+import java.util.List;
 import java.util.Optional;
 
 /// A row of the claims table: a claim and its latest result.
@@ -21,7 +22,8 @@ public record ClaimRow(
         ClaimStatus status,
         boolean isBeingChecked,
         boolean isLemma,
-        Optional<ClaimStatus> outdatedStatus) {
+        Optional<ClaimStatus> outdatedStatus,
+        List<Premise> assumptions) {
 
     String evaluationCountText() {
         return finding.evidence().isEmpty()
@@ -36,8 +38,7 @@ public record ClaimRow(
     }
 
     String kindText() {
-        var kindName = kind == ClaimKind.TEMPORAL ? "liveness" : kind.displayName();
-        return isLemma ? "lemma" : kindName;
+        return kind == ClaimKind.TEMPORAL ? "liveness" : kind.displayName();
     }
 
     String verdictText() {
@@ -46,11 +47,16 @@ public record ClaimRow(
                 .orElse(shortLabelOf(status));
     }
 
-    private static String shortLabelOf(ClaimStatus status) {
-        if (status.contractCount() > 0) {
-            return "assumes contracts";
+    private String shortLabelOf(ClaimStatus shown) {
+        if (!shown.verdict().isSuccess() || assumptions.isEmpty()) {
+            return shown.label();
         }
-        boolean isConditional = status.verdict().isSuccess() && status.hasAssumptions();
-        return status.verdict().label() + (isConditional ? ", assuming…" : "");
+        var count = TextFormat.formatCount(assumptions.size(), "assumption");
+        return shown.contractCount() == 0
+                ? shown.label() + " under " + count
+                : "proved under "
+                        + count
+                        + ", "
+                        + TextFormat.formatCount(shown.contractCount(), "contract");
     }
 }

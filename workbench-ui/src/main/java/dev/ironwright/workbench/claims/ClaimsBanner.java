@@ -83,6 +83,13 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
         }
         var knownFailure = claimsPage.evidenceProperty().get().failures().stream().findFirst();
         var result = claimsPage.proof().currentResult();
+        var tree = claimsPage.tree();
+        if (result.filter(ProofResult::isProved).isPresent()
+                && knownFailure.isEmpty()
+                && !tree.theorems().isEmpty()) {
+            return new TheoremBanner(result.get(), tree, claimsPage.allRowsProperty().get())
+                    .create(severity, describeUncovered(rows, result.get()));
+        }
         var doubtful =
                 Stream.concat(result.stream(), claimsPage.proof().currentProof().stream())
                         .filter(it -> it.verdict().severity() != Severity.GOOD)
@@ -127,10 +134,24 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
                 "");
     }
 
+    private static String describeUncovered(List<ClaimRow> rows, ProofResult proof) {
+        var provedNames = proof.success().orElseThrow().provedNames();
+        var others = Values.filter(rows, it -> !provedNames.contains(it.name()));
+        if (others.isEmpty()) {
+            return "";
+        }
+        var checked =
+                Values.filter(others, it -> it.status().verdict() != ClaimVerdict.NOT_CHECKED);
+        return "This proof does not cover "
+                + pluralize(others.size(), "other claim")
+                + (checked.isEmpty() ? "." : " (" + formatVerdictCounts(checked) + ").");
+    }
+
     private String proofHeadline(ProofResult result) {
         if (result.isProved()) {
-            var status = result.verdict().openingWords();
-            return (status.startsWith("Proved,") ? status : "Proved with caveats: ")
+            return (result.success().orElseThrow().hasCaveats()
+                            ? "Proved with caveats: "
+                            : result.verdict().openingWords())
                     + modelName.getValue();
         }
         var failed = result.failedClaims();

@@ -16,7 +16,7 @@ import org.kordamp.ikonli.feather.Feather;
 public final class ClaimsPage extends StackPane {
 
     private static final double TABLE_SHARE = 0.8;
-    private static final double TABLE_SHARE_ABOVE_REPORT = 0.52;
+    private static final double TABLE_SHARE_ABOVE_REPORT = 0.58;
 
     private final ClaimsTable table;
 
@@ -51,7 +51,7 @@ public final class ClaimsPage extends StackPane {
                                                         * (result.get().isPresent()
                                                                 ? TABLE_SHARE_ABOVE_REPORT
                                                                 : TABLE_SHARE)),
-                                table.getItems(),
+                                table.expandedItemCountProperty(),
                                 splitPane.heightProperty(),
                                 result));
         var content = new VBox(new ProofToolbar(model, commands, searchButtons), splitPane);

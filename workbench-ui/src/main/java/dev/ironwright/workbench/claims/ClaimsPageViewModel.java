@@ -97,7 +97,7 @@ public final class ClaimsPageViewModel {
         explanation = new ClaimExplanation(threads);
         claimSearch = new ClaimSearch(services.modelChecker(), threads);
         proof = new ProofViewModel(threads, inputs, this::onProofDone);
-        catalog = new ClaimCatalog(threads, this::refresh, proof::showFailure);
+        catalog = new ClaimCatalog(threads, this::onLemmasFound, proof::showFailure);
         statusText =
                 Bindings.createStringBinding(
                         this::computeStatusText, runningTask, claimSearch.progressProperty());
@@ -118,6 +118,10 @@ public final class ClaimsPageViewModel {
     /// The rows of the claims, followed by those of the `@ProofOnly` lemmas.
     public ReadOnlyObjectProperty<List<ClaimRow>> allRowsProperty() {
         return allRows;
+    }
+
+    ClaimTree tree() {
+        return new ClaimTree(allRows.get(), catalog.outline(), proof.latestProof());
     }
 
     /// The name of the claim whose details are shown.
@@ -228,7 +232,15 @@ public final class ClaimsPageViewModel {
                 isCurrentVersion(task.subject().loadedModel()),
                 output.addEvidence());
         refreshAndSave();
-        selectOneOf(row -> output.result().failedClaims().contains(row.name()));
+        selectSubjectOf(output.result());
+    }
+
+    private void selectSubjectOf(ProofResult result) {
+        var names =
+                result.isProved()
+                        ? tree().theorems().stream().limit(1).map(ClaimRow::name).toList()
+                        : result.failedClaims();
+        selectOneOf(row -> names.contains(row.name()));
     }
 
     /// While the source differs from the compiled model, every result is outdated.
@@ -268,8 +280,12 @@ public final class ClaimsPageViewModel {
         results.restore(stored.results);
         proof.restore(stored.proof);
         refresh();
-        proof.currentResult()
-                .ifPresent(it -> selectOneOf(row -> it.failedClaims().contains(row.name())));
+        proof.currentResult().ifPresent(this::selectSubjectOf);
+    }
+
+    private void onLemmasFound() {
+        refresh();
+        proof.currentResult().ifPresent(this::selectSubjectOf);
     }
 
     /// Forgets the open model. Its results stay in the store.
@@ -318,7 +334,8 @@ public final class ClaimsPageViewModel {
                 status.withAssumptionsOf(claim.type()),
                 runningTask.get().filter(it -> it.claimNames().contains(name)).isPresent(),
                 claim.isLemma(),
-                results.outdatedStatus(name, status));
+                results.outdatedStatus(name, status),
+                Values.map(claim.type().assumptions(), Premise::ofAssumption));
     }
 
     private ClaimFinding findingOf(String claimName) {

@@ -2,51 +2,65 @@ package dev.ironwright.workbench.claims;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.internal.status.ClaimVerdict;
-import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.workbench.claims.ProofResult.ClaimOutcome;
+import dev.ironwright.workbench.claims.ClaimTree.Branch;
+import dev.ironwright.workbench.claims.ClaimTree.ClaimEntry;
+import dev.ironwright.workbench.claims.ClaimTree.Entry;
+import dev.ironwright.workbench.claims.ClaimTree.PremiseEntry;
+import dev.ironwright.workbench.claims.ClaimTree.SharedLemmas;
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.theme.Icons;
 
 import javafx.beans.InvalidationListener;
 import javafx.beans.WeakInvalidationListener;
-import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
-import javafx.scene.control.Label;
-import javafx.scene.control.ProgressIndicator;
-import javafx.scene.control.TableCell;
-import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableView;
+import javafx.scene.control.TreeItem;
+import javafx.scene.control.TreeTableCell;
+import javafx.scene.control.TreeTableColumn;
+import javafx.scene.control.TreeTableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.feather.Feather;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A table of the model's claims and lemmas, with their verdicts and their selection for proofs.
-final class ClaimsTable extends TableView<ClaimRow> {
+/// Shows a [ClaimTree], with each claim's status and its selection for proofs.
+final class ClaimsTable extends TreeTableView<Entry> {
 
     private static final double ROW_HEIGHT = 27;
     private static final double HEADER_HEIGHT = 36;
+    private static final int ROWS_ABOVE_SELECTION = 6;
 
+    /// A tree with up to this many claims is expanded completely.
+    private static final int MAX_EXPANDED_CLAIMS = 10;
+
+    private final ClaimsPageViewModel model;
     private final ProofViewModel proof;
+    private final Map<String, TreeItem<Entry>> itemsByClaim = new HashMap<>();
+    private Optional<ProofResult> shownProof = Optional.empty();
     private boolean isUpdatingSelection;
 
     ClaimsTable(ClaimsPageViewModel model) {
+        super(new TreeItem<>());
+        this.model = model;
         proof = model.proof();
         getStyleClass().addAll(Styles.DENSE, "claims-table");
         setAccessibleText("Claims");
-        setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
+        setShowRoot(false);
+        setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
         setFixedCellSize(ROW_HEIGHT);
         addColumns();
-        model.allRowsProperty().subscribe(rows -> showRows(rows, model));
+        // An invalidation listener, because the tree can change although the rows are equal.
+        model.allRowsProperty().subscribe(this::showTree);
         model.inputsProperty().subscribe(_ -> refresh());
+        model.selectedClaimProperty().subscribe(this::followSelectedClaim);
+        showTree();
+        followSelectedClaim();
         addEventFilter(
                 KeyEvent.KEY_PRESSED,
                 event -> {
@@ -54,85 +68,77 @@ final class ClaimsTable extends TableView<ClaimRow> {
                         model.selectedRow().ifPresent(row -> select(row, !isSelectedForProof(row)));
                     }
                 });
-        model.selectedClaimProperty()
-                .subscribe(name -> {
-                    int earlierIndex = getSelectionModel().getSelectedIndex();
-                    selectRow(name);
-                    if (getSelectionModel().getSelectedIndex() != earlierIndex) {
-                        scrollTo(getSelectionModel().getSelectedIndex());
-                    }
-                });
         getSelectionModel()
                 .selectedItemProperty()
-                .subscribe(row -> {
-                    if (!isUpdatingSelection) {
-                        Optional.ofNullable(row)
-                                .ifPresent(it ->
-                                        model.selectedClaimProperty().set(Optional.of(it.name())));
+                .subscribe(_ -> {
+                    if (!isUpdatingSelection && highlightedClaim().isPresent()) {
+                        model.selectedClaimProperty().set(highlightedClaim());
                     }
                 });
     }
 
     double heightOfAllRows() {
-        return HEADER_HEIGHT + getItems().size() * ROW_HEIGHT;
+        return HEADER_HEIGHT + getExpandedItemCount() * ROW_HEIGHT;
     }
 
     private void addColumns() {
         var selectionColumn = createColumn("", 38, 38, _ -> "");
         selectionColumn.setCellFactory(_ -> new SelectionCell());
         selectionColumn.setGraphic(createSelectAllBox());
-        var verdictColumn = createColumn("Verdict", 156, 170, ClaimRow::verdictText);
-        verdictColumn.setCellFactory(_ -> new VerdictCell());
-        var proofColumn = createColumn("Latest proof", 172, 200, _ -> "");
-        proofColumn.setCellFactory(_ -> new ProofCell());
+        var nameColumn = createColumn("Claim", 150, 4000, Entry::name);
+        nameColumn.setPrefWidth(400);
+        var statusColumn = createColumn("Status", 200, 300, _ -> "");
+        statusColumn.setCellFactory(_ -> new StatusCell(proof));
         var tuplesColumn =
                 numberColumn(
                         "Tuples",
                         "Number of argument tuples for which the claim was evaluated",
                         ClaimRow::evaluationCountText);
         var timeColumn = numberColumn("Time", "Duration of the search", ClaimRow::searchTimeText);
-        var nameColumn = createColumn("Claim", 150, 4000, ClaimRow::name);
-        nameColumn.setPrefWidth(400);
         getColumns()
                 .setAll(
                         List.of(
                                 selectionColumn,
                                 nameColumn,
-                                createColumn("Kind", 116, 116, ClaimRow::kindText),
-                                verdictColumn,
-                                proofColumn,
+                                createColumn("Kind", 116, 116, ClaimsTable::kindOf),
+                                statusColumn,
                                 tuplesColumn,
                                 timeColumn));
+        setTreeColumn(nameColumn);
         proof.resultProperty()
                 .subscribe(result -> {
-                    boolean hasContracts =
-                            result.stream()
-                                    .flatMap(it -> it.claims().values().stream())
-                                    .anyMatch(it -> it.summary().startsWith("proved,"));
-                    proofColumn.setMaxWidth(hasContracts ? 280 : 200);
-                    proofColumn.setMinWidth(hasContracts ? 260 : 172);
-                    proofColumn.setVisible(result.isPresent());
+                    statusColumn.setMinWidth(result.isEmpty() ? 210 : 270);
                     tuplesColumn.setVisible(result.isEmpty());
                     timeColumn.setVisible(result.isEmpty());
                     refresh();
                 });
     }
 
+    private static String kindOf(Entry entry) {
+        return switch (entry) {
+            case ClaimEntry it -> it.kindText();
+            case PremiseEntry it ->
+                    it.premise().kind() == Premise.Kind.ASSUMPTION ? "assumption" : "contract";
+            case SharedLemmas _ -> "";
+        };
+    }
+
     private CheckBox createSelectAllBox() {
+        var rows = model.allRowsProperty();
         var checkBox = new CheckBox();
         checkBox.setId("select-all-claims");
         Buttons.setHelpText(checkBox, "Select all claims for proofs, or none");
         checkBox.setOnAction(_ -> {
             boolean isSelected = checkBox.isSelected();
-            getItems().forEach(row -> select(row, isSelected));
+            rows.get().forEach(row -> select(row, isSelected));
         });
         Runnable update =
                 () ->
                         checkBox.setSelected(
-                                getItems().stream()
+                                rows.get().stream()
                                         .filter(it -> ProofOptions.isProvable(it.kind()))
                                         .allMatch(this::isSelectedForProof));
-        getItems().subscribe(update);
+        rows.subscribe(_ -> update.run());
         proof.options().selections().subscribe(update);
         return checkBox;
     }
@@ -145,166 +151,146 @@ final class ClaimsTable extends TableView<ClaimRow> {
         proof.options().selections().put(row.name(), isSelected);
     }
 
-    private void showRows(List<ClaimRow> rows, ClaimsPageViewModel model) {
+    private void showTree() {
         isUpdatingSelection = true;
-        if (rows.size() == getItems().size()) {
-            // Update in place, to keep the selection and scroll position.
-            for (int i = 0; i < rows.size(); i++) {
-                if (!rows.get(i).equals(getItems().get(i))) {
-                    getItems().set(i, rows.get(i));
-                }
+        itemsByClaim.clear();
+        showBranches(getRoot(), model.tree().branches());
+        if (!shownProof.equals(proof.latestProof()) && !model.tree().theorems().isEmpty()) {
+            shownProof = proof.latestProof();
+            getRoot().getChildren().getFirst().setExpanded(true);
+        }
+        var openNames = proof.currentResult().map(ProofResult::failedClaims).orElse(List.of());
+        for (var row : model.allRowsProperty().get()) {
+            if (!row.isLemma()
+                    || row.status().verdict().isFailure()
+                    || openNames.contains(row.name())) {
+                reveal(Objects.requireNonNull(itemsByClaim.get(row.name())));
             }
-        } else {
-            getItems().setAll(rows);
         }
         isUpdatingSelection = false;
-        selectRow(model.selectedClaimProperty().get());
+        followSelectedClaim();
     }
 
-    private void selectRow(Optional<String> claimName) {
-        for (int i = 0; i < getItems().size(); i++) {
-            if (claimName.filter(getItems().get(i).name()::equals).isPresent()) {
-                getSelectionModel().select(i);
+    /// Reuses the items, to keep their expansion, the selection and the scroll position.
+    private void showBranches(TreeItem<Entry> parent, List<Branch> branches) {
+        var earlierItems = new HashMap<String, TreeItem<Entry>>();
+        parent.getChildren().forEach(it -> earlierItems.put(it.getValue().name(), it));
+        var items = new ArrayList<TreeItem<Entry>>();
+        for (var branch : branches) {
+            var item =
+                    Objects.requireNonNullElseGet(
+                            earlierItems.remove(branch.entry().name()), TreeItem<Entry>::new);
+            if (item.isLeaf()) {
+                item.setExpanded(model.allRowsProperty().get().size() <= MAX_EXPANDED_CLAIMS);
             }
+            item.setValue(branch.entry());
+            if (branch.entry() instanceof ClaimEntry claim) {
+                itemsByClaim.put(claim.name(), item);
+            }
+            showBranches(item, branch.children());
+            items.add(item);
+        }
+        if (!items.equals(parent.getChildren())) {
+            getSelectionModel().clearSelection();
+            parent.getChildren().clear();
+            parent.getChildren().addAll(items);
         }
     }
 
-    private static TableColumn<ClaimRow, ClaimRow> createColumn(
-            String title, double minWidth, double maxWidth, Function<ClaimRow, String> cellText) {
-        var column = new TableColumn<ClaimRow, ClaimRow>(title);
-        column.setCellValueFactory(row -> new ReadOnlyObjectWrapper<>(row.getValue()));
+    private static void reveal(TreeItem<Entry> item) {
+        for (var parent = item.getParent(); parent != null; parent = parent.getParent()) {
+            parent.setExpanded(true);
+        }
+    }
+
+    /// Returns the claim of the highlighted row, whose details also describe its premises.
+    private Optional<String> highlightedClaim() {
+        return Optional.ofNullable(getSelectionModel().getSelectedItem())
+                .map(TreeItem::getValue)
+                .flatMap(entry ->
+                        switch (entry) {
+                            case ClaimEntry it -> Optional.of(it.name());
+                            case PremiseEntry it -> Optional.of(it.claimName());
+                            case SharedLemmas _ -> Optional.empty();
+                        });
+    }
+
+    private void followSelectedClaim() {
+        var name = model.selectedClaimProperty().get();
+        var item = name.map(itemsByClaim::get).orElse(null);
+        if (item != null && !name.equals(highlightedClaim())) {
+            isUpdatingSelection = true;
+            reveal(item);
+            getSelectionModel().select(item);
+            scrollTo(Math.max(0, getRow(item) - ROWS_ABOVE_SELECTION));
+            isUpdatingSelection = false;
+        }
+    }
+
+    private static TreeTableColumn<Entry, Entry> createColumn(
+            String title, double minWidth, double maxWidth, Function<Entry, String> cellText) {
+        var column = new TreeTableColumn<Entry, Entry>(title);
+        column.setCellValueFactory(row -> row.getValue().valueProperty());
         column.setMinWidth(minWidth);
         column.setMaxWidth(maxWidth);
         column.setSortable(false);
         column.setReorderable(false);
-        column.setCellFactory(_ -> new TextCell(cellText, Pos.CENTER_LEFT));
+        column.setCellFactory(_ -> new TextCell(cellText));
         return column;
     }
 
-    private static TableColumn<ClaimRow, ClaimRow> numberColumn(
+    private static TreeTableColumn<Entry, Entry> numberColumn(
             String title, String tooltipText, Function<ClaimRow, String> cellText) {
-        var column = createColumn(title, 76, 110, cellText);
-        column.getStyleClass().add("numbers");
+        var column = createColumn(title, 76, 110, _ -> "");
+
         column.setCellFactory(_ -> {
-            var cell = new TextCell(cellText, Pos.CENTER_RIGHT);
-            cell.setTooltip(Buttons.createTooltip(tooltipText));
+            var cell =
+                    new TextCell(it ->
+                            it instanceof ClaimEntry claim ? cellText.apply(claim.row()) : "");
+            Buttons.setHelpText(cell, tooltipText);
             return cell;
         });
         return column;
     }
 
-    private final class SelectionCell extends TableCell<ClaimRow, ClaimRow> {
-
+    private final class SelectionCell extends TreeTableCell<Entry, Entry> {
         private final CheckBox checkBox = new CheckBox();
         private final InvalidationListener selectionListener =
                 _ -> updateItem(getItem(), isEmpty());
 
         SelectionCell() {
-            checkBox.setOnAction(_ -> select(getItem(), checkBox.isSelected()));
             proof.options()
                     .selections()
                     .addListener(new WeakInvalidationListener(selectionListener));
         }
 
         @Override
-        protected void updateItem(@Nullable ClaimRow row, boolean empty) {
-            super.updateItem(row, empty);
-            if (row == null || empty || !ProofOptions.isProvable(row.kind())) {
+        protected void updateItem(@Nullable Entry entry, boolean empty) {
+            super.updateItem(entry, empty);
+            if (!(entry instanceof ClaimEntry(var row, _))
+                    || !ProofOptions.isProvable(row.kind())) {
                 setGraphic(null);
                 return;
             }
             checkBox.setId("prove-" + row.name());
             checkBox.setAccessibleText("Prove " + row.name());
             checkBox.setSelected(isSelectedForProof(row));
+            checkBox.setOnAction(_ -> select(row, checkBox.isSelected()));
             setGraphic(checkBox);
         }
     }
 
-    private final class ProofCell extends TableCell<ClaimRow, ClaimRow> {
+    private static final class TextCell extends TreeTableCell<Entry, Entry> {
+        private final Function<Entry, String> cellText;
 
-        @Override
-        protected void updateItem(@Nullable ClaimRow row, boolean empty) {
-            super.updateItem(row, empty);
-            setGraphic(
-                    row == null || empty
-                            ? null
-                            : proof.outcomeOf(row.name()).map(it -> labelOf(row, it)).orElse(null));
-        }
-
-        private Label labelOf(ClaimRow row, ClaimOutcome outcome) {
-            var verdict = row.status().verdict();
-            boolean isContradicted =
-                    outcome.severity() == Severity.GOOD
-                            && (verdict.isFailure() || verdict == ClaimVerdict.VACUOUS);
-            var label = new Label(outcome.summary());
-            label.getStyleClass()
-                    .add(
-                            proof.currentResult().isEmpty() || isContradicted
-                                    ? "quiet"
-                                    : ReportLineView.cellStyleClass(outcome.severity()));
-            Buttons.setHelpText(label, outcome.summary());
-            return label;
-        }
-    }
-
-    private static final class TextCell extends TableCell<ClaimRow, ClaimRow> {
-
-        private final Function<ClaimRow, String> cellText;
-
-        TextCell(Function<ClaimRow, String> cellText, Pos alignment) {
+        TextCell(Function<Entry, String> cellText) {
             this.cellText = cellText;
-            setAlignment(alignment);
         }
 
         @Override
-        protected void updateItem(@Nullable ClaimRow row, boolean empty) {
-            super.updateItem(row, empty);
-            setText(row == null || empty ? null : cellText.apply(row));
-        }
-    }
-
-    private final class VerdictCell extends TableCell<ClaimRow, ClaimRow> {
-
-        @Override
-        protected void updateItem(@Nullable ClaimRow row, boolean empty) {
-            super.updateItem(row, empty);
-            if (row == null || empty) {
-                setText(null);
-                setGraphic(null);
-                setTooltip(null);
-                return;
-            }
-            setTooltip(Buttons.createTooltip(row.status().summary()));
-            setText(row.isBeingChecked() ? "checking" : row.verdictText());
-            setGraphic(row.isBeingChecked() ? spinner() : verdictIcon(row.status().verdict()));
-            boolean hasFailedProof =
-                    proof.currentResult()
-                            .filter(it -> it.failedClaims().contains(row.name()))
-                            .isPresent();
-            var verdict = row.status().verdict();
-            if (hasFailedProof
-                    && !row.isBeingChecked()
-                    && (verdict == ClaimVerdict.HOLDS || verdict == ClaimVerdict.NOT_CHECKED)) {
-                setText(verdict == ClaimVerdict.HOLDS ? "holds in the bounds" : "not proved");
-                setGraphic(verdictIcon(ClaimVerdict.UNKNOWN));
-            }
-        }
-
-        private static Node spinner() {
-            var spinner = new ProgressIndicator();
-            spinner.setMaxSize(13, 13);
-            return spinner;
-        }
-
-        private static Node verdictIcon(ClaimVerdict verdict) {
-            return switch (verdict) {
-                case PROVED -> Icons.of(Feather.AWARD, "icon-good");
-                case PROVED_ASSUMING_CONTRACTS -> Icons.of(Feather.AWARD, "icon-caution");
-                case HOLDS, REACHED -> Icons.of(Feather.CHECK_CIRCLE, "icon-good");
-                case VIOLATED, BROKEN_CHAIN, NOT_REACHED -> Icons.of(Feather.X_CIRCLE, "icon-bad");
-                case VACUOUS, UNKNOWN -> Icons.of(Feather.ALERT_TRIANGLE, "icon-caution");
-                case NOT_CHECKED -> Icons.of(Feather.CIRCLE, "icon-quiet");
-            };
+        protected void updateItem(@Nullable Entry entry, boolean empty) {
+            super.updateItem(entry, empty);
+            setText(entry == null || empty ? null : cellText.apply(entry));
         }
     }
 }

@@ -33,6 +33,7 @@ final class ExplanationView extends ScrollPane {
         getStyleClass().add("why-scroll");
         model.selectedClaimProperty().subscribe(_ -> setVvalue(0));
         model.explanationProperty().subscribe(_ -> update());
+        model.allRowsProperty().subscribe((_, _) -> update());
         model.inputsProperty().subscribe((_, _) -> update());
         model.proof().resultProperty().subscribe((_, _) -> update());
     }
@@ -48,7 +49,7 @@ final class ExplanationView extends ScrollPane {
     }
 
     private HBox createHeading(ClaimRow row) {
-        var nameLabel = new Label(row.name() + " · " + row.kindText());
+        var nameLabel = new Label(row.name() + " · " + model.tree().kindTextOf(row));
         nameLabel.getStyleClass().add("why-name");
         nameLabel.setWrapText(true);
         nameLabel.setMinHeight(USE_PREF_SIZE);
@@ -78,7 +79,9 @@ final class ExplanationView extends ScrollPane {
                 row.status().verdict() != ClaimVerdict.NOT_CHECKED
                         || row.outdatedStatus().isPresent();
         var verdictLines = model.explanationProperty().get();
-        if (!proofLines.isEmpty()) {
+        if (isShownAsProved(row)) {
+            verdictLines = List.of();
+        } else if (!proofLines.isEmpty()) {
             verdictLines =
                     hasVerdict
                             ? Values.prepend(ReportLine.of(Style.HEADING, "Verdict"), verdictLines)
@@ -94,6 +97,7 @@ final class ExplanationView extends ScrollPane {
                 isVerdictFirst
                         ? Values.concat(verdictLines, proofLines)
                         : Values.concat(proofLines, verdictLines));
+        lines.addAll(dependenciesOf(row));
         model.sourceOf(row.name())
                 .ifPresent(span -> {
                     var code =
@@ -109,6 +113,35 @@ final class ExplanationView extends ScrollPane {
                                     Style.HEADING, "Definition in " + span.file().simpleName()));
                     lines.add(ReportLine.of(Style.CODE, String.join("\n", code).stripIndent()));
                 });
+        return lines;
+    }
+
+    /// Returns true if the report beside these details has the assumptions of the claim's proof.
+    private boolean isShownAsProved(ClaimRow row) {
+        return row.status().verdict().isProved()
+                && model.proof()
+                        .currentResult()
+                        .flatMap(ProofResult::success)
+                        .filter(it -> it.provedNames().contains(row.name()))
+                        .isPresent();
+    }
+
+    /// Names all of the claim's lemmas, because the tree may show some below another claim.
+    private List<ReportLine> dependenciesOf(ClaimRow row) {
+        var lines = new ArrayList<ReportLine>();
+        if (!row.status().hasAssumptions()) {
+            row.assumptions()
+                    .forEach(it ->
+                            lines.add(
+                                    ReportLine.of(
+                                            Style.TEXT,
+                                            "Assumes " + it.name() + ": " + it.description())));
+        }
+        var lemmaNames = model.tree().lemmaNamesOf(row);
+        if (!lemmaNames.isEmpty()) {
+            lines.add(ReportLine.of(Style.HEADING, "Lemmas"));
+            lines.add(ReportLine.of(Style.TEXT, String.join(" · ", lemmaNames)));
+        }
         return lines;
     }
 }

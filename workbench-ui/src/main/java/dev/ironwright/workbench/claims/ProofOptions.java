@@ -146,6 +146,11 @@ public final class ProofOptions {
         return settings;
     }
 
+    /// Returns true if an option restricts what a proof shows.
+    boolean restrictProofs() {
+        return assumesLemmas.get() || !assumedMaximums.isEmpty() || !fixedBounds.get().isBlank();
+    }
+
     Snapshot snapshot() {
         return new Snapshot(
                 Map.copyOf(selections),

@@ -73,11 +73,14 @@ final class ProofReportView extends ScrollPane {
             heading.setText(heading.getText() + " · outdated: it predates your last changes");
             heading.setId("proof-outdated");
         }
-        content.getChildren().add(heading);
-        var verdict = result.verdict().toString();
-        addLine(
-                isCurrent ? ReportLine.styleFor(result.verdict().severity()) : Style.TEXT,
-                Character.toUpperCase(verdict.charAt(0)) + verdict.substring(1));
+        // The banner and the table state a success.
+        if (!isCurrent || !result.isProved()) {
+            content.getChildren().add(heading);
+            var verdict = result.verdict().toString();
+            addLine(
+                    isCurrent ? ReportLine.styleFor(result.verdict().severity()) : Style.TEXT,
+                    Character.toUpperCase(verdict.charAt(0)) + verdict.substring(1));
+        }
         result.unsupportedLocation()
                 .ifPresent(location -> {
                     var link =
@@ -89,7 +92,8 @@ final class ProofReportView extends ScrollPane {
         if (!result.suggestions().isEmpty()) {
             showSuggestions(result);
         }
-        content.getChildren().addAll(commands.viewsOf(proof.render(result.lines())));
+        var lines = result.success().map(ProofResult.Success::basis).orElse(result.lines());
+        content.getChildren().addAll(commands.viewsOf(proof.render(lines)));
         if (!result.commandLine().isEmpty()) {
             addLine(Style.HEADING, "Equivalent command");
             addLine(Style.CODE, result.commandLine());

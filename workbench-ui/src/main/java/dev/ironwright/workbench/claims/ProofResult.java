@@ -16,6 +16,7 @@ import java.util.Optional;
 /// @param claims the outcome for each claim or lemma that has one, by name
 /// @param suggestionWarning a reason not to insert the suggestions, or empty
 /// @param commandLine the equivalent command, or empty
+/// @param requestedNames the claims that a proof attempted; empty for a bounded method
 public record ProofResult(
         ProofMethod method,
         ResultInputs inputs,
@@ -25,7 +26,25 @@ public record ProofResult(
         List<Suggestion> suggestions,
         String suggestionWarning,
         Optional<Location> unsupportedLocation,
-        String commandLine) {
+        String commandLine,
+        List<String> requestedNames,
+        List<UsedContract> contracts,
+        Optional<Success> success) {
+
+    /// A contract, with the proved claims that rest on it.
+    public record UsedContract(Premise premise, List<String> claimNames) {}
+
+    /// The parts of a successful proof that the table does not show.
+    ///
+    /// @param scope a sentence on the bounds that the proof covers
+    /// @param hasCaveats whether the proof is in doubt, apart from its tested contracts
+    /// @param basis the warnings and the general assumptions
+    public record Success(
+            List<String> provedNames,
+            String scope,
+            boolean hasCaveats,
+            String remarks,
+            List<Line> basis) {}
 
     /// A line of the report.
     ///
@@ -50,7 +69,14 @@ public record ProofResult(
 
     /// Returns true if the requested claims were proved for all bounds, perhaps with caveats.
     public boolean isProved() {
-        return !method.isBounded() && verdict.openingWords().startsWith("Proved");
+        return success.isPresent();
+    }
+
+    List<Premise> contractsOf(String claimName) {
+        return contracts.stream()
+                .filter(it -> it.claimNames.contains(claimName))
+                .map(UsedContract::premise)
+                .toList();
     }
 
     List<String> failedClaims() {

@@ -15,18 +15,16 @@ import dev.ironwright.invariants.internal.prove.LivenessSection;
 import dev.ironwright.invariants.internal.prove.OpenClaims;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
+import dev.ironwright.invariants.internal.prove.ProvedSection;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
-import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.document.DocumentBlock.Text;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
-import dev.ironwright.invariants.report.text.AnsiStyle;
-import dev.ironwright.invariants.report.text.TraceText;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.claims.ProofResult.ClaimOutcome;
 import dev.ironwright.workbench.claims.ProofResult.Line;
@@ -35,12 +33,10 @@ import dev.ironwright.workbench.claims.ReportLine.Style;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -51,16 +47,19 @@ final class ProofResultBuilder {
     private static final Pattern RECORD_NAME = Pattern.compile("(?m)^record ([^(\\s]+)");
 
     private final ProofTask task;
-    private final List<ReportLine> allLines = new ArrayList<>();
+    private final ProofLineRenderer renderer;
     private final List<Line> reportLines = new ArrayList<>();
     private final Map<String, ClaimOutcome> claims = new LinkedHashMap<>();
     private final Map<String, Suggestion> suggestionsByBody = new LinkedHashMap<>();
-    private final Set<String> suggestedSources = new HashSet<>();
+    private final List<ProofResult.UsedContract> contracts = new ArrayList<>();
+    private List<String> requestedNames = List.of();
+    private Optional<ProofResult.Success> success = Optional.empty();
     private String suggestionWarning = "";
     private Optional<ProofResult.Location> unsupportedLocation = Optional.empty();
 
     ProofResultBuilder(ProofTask task) {
         this.task = task;
+        renderer = new ProofLineRenderer(task.subject());
     }
 
     /// Reports the last attempt, together with the claims that earlier ones decided.
@@ -74,12 +73,25 @@ final class ProofResultBuilder {
             claims.put(name, new ClaimOutcome(Severity.NEUTRAL, "not proved", List.of()));
         }
         for (var lemma : document.inferredLemmas()) {
-            addSuggestion(lemma.javaSource(), List.of(line(Style.CODE, lemma.javaSource())));
+            addSuggestion(
+                    lemma.javaSource(), List.of(renderer.line(Style.CODE, lemma.javaSource())));
         }
         if (!document.inferredLemmas().isEmpty() && !attempts.getFirst().proofReport().isProved()) {
             suggestionWarning = "These candidates are not proved.";
         }
         attempts.forEach(this::addOutcomes);
+        var report = document.proofReport();
+        requestedNames = requested.isEmpty() ? report.findings().requestedClaims() : requested;
+        if (report.isProved()) {
+            success =
+                    Optional.of(
+                            new ProofResult.Success(
+                                    report.provedClaims(),
+                                    scopeOf(report),
+                                    document.hasCaveats(),
+                                    document.remarks(),
+                                    renderer.linesOf(document.basisReport())));
+        }
         unsupportedLocation =
                 document.unsupportedLocation()
                         .map(it -> new ProofResult.Location(it.file().name(), it.firstLine()));
@@ -94,6 +106,19 @@ final class ProofResultBuilder {
                 });
     }
 
+    private String scopeOf(ProofReport report) {
+        var bounds =
+                report.parameters().isEmpty()
+                        ? ""
+                        : " with " + ProvedSection.summaryOf(report.parameters());
+        var network =
+                task.request().scope().network().map(it -> " on the " + it.label() + " network");
+        return "For all executions"
+                + bounds
+                + network.orElse("")
+                + (report.assumptions().isEmpty() ? "." : ", under the assumptions below.");
+    }
+
     private void addOutcomes(ProofDocument document) {
         var report = document.proofReport();
         report.droppedLemmas()
@@ -104,12 +129,18 @@ final class ProofResultBuilder {
                                         Severity.CAUTION,
                                         "not used",
                                         List.of(
-                                                line(
+                                                renderer.line(
                                                         Style.CAUTION,
                                                         "The proof could not use this lemma: "
                                                                 + reason
                                                                 + ".")))));
         var proof = report.findings().safetyProof().orElse(report);
+        for (var contract : proof.findings().contracts()) {
+            contracts.add(
+                    new ProofResult.UsedContract(
+                            Premise.ofContract(contract, document.loadedModel().sources()),
+                            contract.claims()));
+        }
         proof.provedClaims().forEach(name -> addProved(name, proof, List.of()));
         report.findings()
                 .livenessProofs()
@@ -142,7 +173,7 @@ final class ProofResultBuilder {
                 Values.map(
                         proof.testedContractsOf(claimName),
                         it ->
-                                line(
+                                renderer.line(
                                         Style.TEXT,
                                         "Assumes " + ContractsSection.describe(it, sources)));
         claims.put(
@@ -150,7 +181,9 @@ final class ProofResultBuilder {
                 new ClaimOutcome(
                         tested.isEmpty() ? Severity.GOOD : Severity.CAUTION,
                         "proved" + ContractsSection.qualifier(tested.size()),
-                        Values.concat(Values.map(argument, it -> line(Style.TEXT, it)), tested)));
+                        Values.concat(
+                                Values.map(argument, it -> renderer.line(Style.TEXT, it)),
+                                tested)));
     }
 
     private void addViolation(String claimName, ProofOutcome.Violated violation) {
@@ -162,11 +195,11 @@ final class ProofResultBuilder {
         var lines = new ArrayList<Line>();
         counterexample.ifPresent(trace -> {
             lines.add(
-                    register(
+                    renderer.register(
                             ReportLine.withTrace(
                                     "This execution " + trace.title() + ", so no lemma can help.",
                                     trace)));
-            lines.add(stepsOf(trace));
+            lines.add(renderer.stepsOf(trace));
         });
         claims.put(claimName, new ClaimOutcome(Severity.BAD, "counterexample", lines));
     }
@@ -177,7 +210,7 @@ final class ProofResultBuilder {
                 .forEach((claimName, failures) -> {
                     var lines =
                             failures.stream()
-                                    .flatMap(it -> linesOf(open.reportOf(it)).stream())
+                                    .flatMap(it -> renderer.linesOf(open.reportOf(it)).stream())
                                     .toList();
                     claimName.ifPresentOrElse(
                             name ->
@@ -197,7 +230,7 @@ final class ProofResultBuilder {
                                 new ClaimOutcome(
                                         Severity.BAD,
                                         "progress not proved",
-                                        linesOf(open.reportOf(it)))));
+                                        renderer.linesOf(open.reportOf(it)))));
     }
 
     ProofTask.Output ofInduction(InductionReport report) {
@@ -234,7 +267,7 @@ final class ProofResultBuilder {
                 Values.filter(checks, it -> it.outcome() instanceof ObligationOutcome.Unknown);
         var lines = new ArrayList<Line>();
         Values.concat(broken, unknown)
-                .forEach(it -> lines.addAll(linesOf(document.consecutionReport(it))));
+                .forEach(it -> lines.addAll(renderer.linesOf(document.consecutionReport(it))));
         var initially = document.initiationStatus(name);
         var rows =
                 new ArrayList<>(
@@ -254,7 +287,7 @@ final class ProofResultBuilder {
         }
         var table = new DocumentBuilder();
         table.addTable(List.of("Action", "Result", "Transitions", "Time"), rows);
-        lines.addAll(linesOf(table.build()));
+        lines.addAll(renderer.linesOf(table.build()));
         if (initially.severity() == Severity.BAD) {
             return new ClaimOutcome(Severity.BAD, "false initially", lines);
         }
@@ -276,7 +309,8 @@ final class ProofResultBuilder {
         var document = new InferenceDocument(result);
         var summary = document.summaryReport();
         result.lemmas()
-                .forEach(it -> addSuggestion(it.javaSource(), linesOf(document.lemmaReport(it))));
+                .forEach(it ->
+                        addSuggestion(it.javaSource(), renderer.linesOf(document.lemmaReport(it))));
         var failures = result.outcome().failedExplorations();
         if (failures.stream().anyMatch(InferenceOutcome.Exploration::showsBug)) {
             suggestionWarning =
@@ -297,7 +331,7 @@ final class ProofResultBuilder {
                                                         + InferenceDocument.describeFailure(failure)
                                                         + ".",
                                                 it))
-                                .ifPresent(it -> reportLines.add(register(it))));
+                                .ifPresent(it -> reportLines.add(renderer.register(it))));
         if (result.outcome() instanceof InferenceOutcome.Inductive) {
             var severity = summary.conclusion().getFirst().severity();
             var text =
@@ -328,10 +362,12 @@ final class ProofResultBuilder {
                 var reason =
                         "Holds in the explored states, and excludes some states from which %s breaks %s."
                                 .formatted(check.actionName(), check.invariantName());
-                suggestedSources.add(source.strip());
+                renderer.omitSuggestion(source);
                 addSuggestion(
                         source,
-                        List.of(line(Style.QUIET, reason), line(Style.CODE, source.strip())));
+                        List.of(
+                                renderer.line(Style.QUIET, reason),
+                                renderer.line(Style.CODE, source.strip())));
             }
         }
     }
@@ -348,54 +384,6 @@ final class ProofResultBuilder {
         suggestionsByBody.putIfAbsent(key, new Suggestion(name, statement, source, details));
     }
 
-    /// Renders a report without its verdict and suggestions, and with the states to exclude.
-    private List<Line> linesOf(ReportDocument document) {
-        var lines = new ArrayList<Line>();
-        var withoutVerdict = new ReportDocument(document.body(), document.warnings(), List.of());
-        for (var line : ReportLine.of(task.subject(), withoutVerdict)) {
-            if (suggestedSources.contains(line.text().strip())) {
-                lines.removeLast(); // The sentence that introduces the suggestion.
-                continue;
-            }
-            lines.add(register(line));
-            line.trace()
-                    .filter(it -> it.outcome() == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE)
-                    .ifPresent(it -> lines.add(stepsOf(it)));
-        }
-        return lines;
-    }
-
-    private Line stepsOf(DisplayedTrace trace) {
-        var tree = TraceTree.of(trace.trace(), trace.configuredModel().instance());
-        var text =
-                String.join(
-                                "\n",
-                                new TraceText(AnsiStyle.NONE)
-                                        .formatLines(tree, trace.loopStartIndex()))
-                        .stripIndent();
-        boolean isArbitrary = trace.outcome() == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE;
-        boolean lacksPackets =
-                tree.initialState().packetsInFlight().isEmpty()
-                        && task.subject().instance().model().actions().stream()
-                                .anyMatch(it -> it.message().isPresent());
-        var caption =
-                (trace.title().endsWith(" a reachable state")
-                                ? "reachable state"
-                                : "state to exclude")
-                        + (lacksPackets ? ", with an empty network" : "");
-        return line(Style.CODE, isArbitrary ? text.replaceFirst("start", caption) : text);
-    }
-
-    private Line line(Style style, String text) {
-        return register(ReportLine.of(style, text));
-    }
-
-    private Line register(ReportLine line) {
-        var reworded = ControlWording.of(line);
-        allLines.add(reworded);
-        return new Line(reworded.style(), reworded.text(), allLines.size() - 1);
-    }
-
     private ProofTask.Output build(
             ReportDocument summary, UnaryOperator<ClaimEvidence> addEvidence) {
         var verdict = summary.conclusion().getFirst();
@@ -407,12 +395,15 @@ final class ProofResultBuilder {
                                 verdict.severity(),
                                 verdict.openingWords(),
                                 ControlWording.of(verdict.text())),
-                        Values.concat(linesOf(summary), reportLines),
+                        Values.concat(renderer.linesOf(summary), reportLines),
                         ImmutableMap.copyOf(claims),
                         List.copyOf(suggestionsByBody.values()),
                         suggestionWarning,
                         unsupportedLocation,
-                        task.subject().commandLine());
-        return new ProofTask.Output(result, List.copyOf(allLines), addEvidence);
+                        task.subject().commandLine(),
+                        requestedNames,
+                        List.copyOf(contracts),
+                        success);
+        return new ProofTask.Output(result, renderer.allLines(), addEvidence);
     }
 }

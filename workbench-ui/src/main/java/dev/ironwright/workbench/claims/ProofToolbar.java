@@ -14,6 +14,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -43,11 +44,13 @@ final class ProofToolbar extends VBox {
                         methodButton(
                                 ProofMethod.CHECK_INDUCTION, Feather.REPEAT, "decide-induction"),
                         methodButton(ProofMethod.INFER_LEMMAS, Feather.ZAP, "infer-lemmas"));
+        var optionsPane = createOptions();
         var unbounded =
                 group(
                         Panes.headingLabel("For all bounds"),
                         proveButton,
-                        methodButton(ProofMethod.INFER_AND_PROVE, Feather.ZAP, "infer-and-prove"));
+                        methodButton(ProofMethod.INFER_AND_PROVE, Feather.ZAP, "infer-and-prove"),
+                        createOptionsButton(optionsPane));
         var cancelButton =
                 Buttons.labelledButton(
                         Feather.SQUARE,
@@ -69,7 +72,19 @@ final class ProofToolbar extends VBox {
         getChildren()
                 .addAll(
                         new FlowPane(20, 6, unbounded, bounded, group(cancelButton, exportButton)),
-                        createOptions());
+                        optionsPane);
+    }
+
+    /// The options unfold by themselves if a result depends on them, as a restored one may.
+    private ToggleButton createOptionsButton(Node optionsPane) {
+        var button = new ToggleButton("Options");
+        button.setId("proof-options");
+        button.selectedProperty().subscribe(it -> Panes.setShown(optionsPane, it));
+        model.proof()
+                .resultProperty()
+                .subscribe(
+                        _ -> button.setSelected(button.isSelected() || options.restrictProofs()));
+        return button;
     }
 
     private Button methodButton(ProofMethod method, Feather icon, String id) {

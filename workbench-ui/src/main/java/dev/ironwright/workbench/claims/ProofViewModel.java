@@ -100,6 +100,10 @@ public final class ProofViewModel {
         return currentProof().map(ProofResult::toDocument);
     }
 
+    Optional<ProofResult> latestProof() {
+        return latestProof;
+    }
+
     Optional<ProofResult> currentProof() {
         return latestProof.filter(it -> isCurrent(it.inputs()));
     }

@@ -4,25 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
-import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
-import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.claims.ProofResult;
-import dev.ironwright.workbench.claims.RepeatableProof;
-import dev.ironwright.workbench.fixtures.ManualExecutors;
 import dev.ironwright.workbench.notices.NoticesViewModel;
-import dev.ironwright.workbench.run.ConfiguredModel;
-import dev.ironwright.workbench.sampling.BackgroundAnalyses;
-import dev.ironwright.workbench.sampling.ExportedProofs;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.FileSettings;
 import dev.ironwright.workbench.services.Settings;
@@ -33,7 +24,6 @@ import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.Assertions;
@@ -44,10 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -247,7 +235,7 @@ class FailedProofWindowTest {
             assertTrue(result.isProved());
             var verdict = result.verdict().text();
             assertTrue(verdict.contains("Liveness assumes Unlocked and Untimed."), verdict);
-            Fx.run(() -> window.model().claims().selectedClaimProperty().set(Optional.of("Rests")));
+            assertTrue(window.text(".banner-detail").contains("Rests: Unlocked and Untimed."));
             window.until("the outline", () -> window.shows("#claim-details"));
             window.screenshot("proof-outline");
             var details = text(window, "#claim-details");
@@ -294,7 +282,8 @@ class FailedProofWindowTest {
             window.until("the outdated proof", () -> window.shows("#proof-outdated"));
             window.screenshot("proof-outdated");
             assertNothingIsGreen(window);
-            assertTrue(text(window, "#proof-result").contains("Why Cools holds"));
+            window.clickLine(".claims-table", "Cools");
+            assertTrue(text(window, "#claim-details").contains("weak fairness of Finish"));
             assertEquals(ClaimVerdict.NOT_CHECKED, verdict(window, "Safe"));
             assertEquals(Optional.empty(), Fx.call(window.model().claims().proof()::currentReport));
         }
@@ -345,6 +334,7 @@ class FailedProofWindowTest {
                     run(window, "#prove-claims").verdict().text().endsWith("Increase Time limit."));
 
             Fx.run(() -> proof.options().timeLimitProperty().set("5m"));
+            window.click("#proof-options");
             window.typeInto("#proof-fixed-bounds", "ovens = 2");
             window.click("#prove-Cools");
             assertTrue(
@@ -419,6 +409,11 @@ class FailedProofWindowTest {
             assertEquals("Proved, assuming 1 tested contract: ", result.verdict().openingWords());
             assertEquals(ClaimVerdict.PROVED_ASSUMING_CONTRACTS, verdict(window, "Safe"));
             var details = text(window, "#claim-details");
+            assertEquals(
+                    "Proved: Safe, assuming the tested contract Latches",
+                    window.text(".banner-headline"));
+            assertTrue(text(window, ".claims-table").contains("only tested"));
+            assertFalse((details + text(window, "#proof-result")).contains("Proved"));
             assertTrue(details.contains("Assumes Latches: Every door latches."), details);
             assertNothingIsGreen(window);
         }

@@ -74,6 +74,7 @@ class ProofWindowTest {
     void proofUsesTheSelectedMaximumAndCanBeCancelled() throws IOException {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             openClaims(window, TURNSTILE);
+            window.click("#proof-options");
             window.click("#keep-maximum-limit");
             var cancelButton = Fx.call(() -> (Button) window.node("#cancel-proof"));
             var cancelOnStart =
@@ -88,7 +89,8 @@ class ProofWindowTest {
             awaitResult(window, ProofResult::isProved);
             awaitProver(window);
             window.until("the proof", () -> window.shows(".banner-good"));
-            assertTrue(awaitVerdict(window).startsWith("Proved: 2 claims hold"));
+            assertTrue(
+                    awaitVerdict(window).startsWith("Proved: NeverNegative and WithinCapacity."));
             assertTrue(window.text("#proof-result .why-code").endsWith("--keep-maximum limit"));
             window.screenshot("proof-proved");
             Fx.run(() -> window.appearance().toggleTheme());
@@ -123,7 +125,7 @@ class ProofWindowTest {
             window.click("#prove-WithinCapacity");
             window.click("#prove-claims");
 
-            var verdict = awaitVerdict(window);
+            var verdict = awaitResult(window).verdict().toString();
             assertTrue(verdict.contains("A sampled state violates WithinCapacity"), verdict);
             assertTrue(verdict.contains("NeverNegative held only vacuously"), verdict);
             assertFalse(Fx.call(() -> window.shows(".banner-good")));
@@ -151,8 +153,8 @@ class ProofWindowTest {
 
             var verdict = awaitVerdict(window);
             assertTrue(
-                    verdict.startsWith("Proved: 2 claims") && verdict.contains("bound as rank"),
-                    verdict);
+                    verdict.startsWith("Proved with caveats: Fills and NeverNegative."), verdict);
+            assertTrue(window.text("#banner-warnings").contains("bound as rank"));
             assertEquals(2, Collections.frequency(verdicts(window), ClaimVerdict.PROVED));
             window.screenshot("proof-liveness");
         }
@@ -259,7 +261,7 @@ class ProofWindowTest {
             window.click("#prove-WithinCapacity");
             window.click("#infer-and-prove");
             var verdict = awaitVerdict(window);
-            assertTrue(verdict.startsWith("Proved: NeverNegative holds"), verdict);
+            assertTrue(verdict.startsWith("Proved: NeverNegative. For all executions"), verdict);
             window.screenshot("proof-inferred");
             var lemmas = awaitResult(window).suggestions();
             window.click(".insert-lemma");
@@ -294,6 +296,7 @@ class ProofWindowTest {
 
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             window.click("#prove-NeverThree");
+            window.click("#proof-options");
             window.click("#assume-lemmas");
             window.click("#prove-claims");
             awaitResult(window, it -> it.verdict().toString().startsWith("Conditional: "));
@@ -337,7 +340,9 @@ class ProofWindowTest {
     }
 
     private static String awaitVerdict(OpenWindow window) {
-        awaitResult(window);
+        if (awaitResult(window).isProved()) {
+            return window.text(".banner-headline") + ". " + window.text(".banner-detail");
+        }
         return window.text("#proof-result .why-text");
     }
 }

@@ -139,7 +139,12 @@ public record LivenessSection(ProofFindings findings) {
 
     /// Returns the sentences that the verdict needs, so that it does not overstate a claim.
     String caveats() {
-        var text = new StringBuilder(sentenceOn(assumptions()));
+        return sentenceOn(assumptions()) + remarks();
+    }
+
+    /// Returns a sentence for each kind of remark on the theorems, preceded by a space.
+    String remarks() {
+        var text = new StringBuilder();
         var claimsByRemark = LinkedHashMultimap.<String, String>create();
         for (var proof : theorems()) {
             proof.caveats()

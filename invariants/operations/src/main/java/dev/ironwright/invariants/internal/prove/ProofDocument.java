@@ -72,6 +72,29 @@ public record ProofDocument(
         return buildWithVerdict(new DocumentBuilder(), false);
     }
 
+    /// Returns the warnings and the general assumptions of a successful proof.
+    public ReportDocument basisReport() {
+        assert proofReport.isProved();
+        var out = new DocumentBuilder();
+        addWarnings(out);
+        new ProvedSection(proofReport, loadedModel.sources()).addWithoutClaims(out);
+        return out.build();
+    }
+
+    /// Returns true if a successful proof is in doubt, apart from its tested contracts.
+    public boolean hasCaveats() {
+
+        return ProofCaveats.of(proofReport).needAttention()
+                || !SourceWarnings.of(loadedModel).mismatches().isEmpty();
+    }
+
+    /// Returns the sentences of a successful verdict that remark on single claims.
+    public String remarks() {
+        return (new LivenessSection(proofReport.findings()).remarks()
+                        + ProofCaveats.of(proofReport).sentences())
+                .strip();
+    }
+
     private void addInferenceFailures(DocumentBuilder out) {
         if (!(proofReport.outcome() instanceof ProofOutcome.Violated)) {
             inference

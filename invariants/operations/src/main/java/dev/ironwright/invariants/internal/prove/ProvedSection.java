@@ -5,8 +5,10 @@ import static dev.ironwright.invariants.report.TextFormat.formatCount;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 
+import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.liveness.LivenessResult;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
@@ -108,14 +110,31 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
         addClaims("Proved claims", out);
         contracts().addTo(out, false);
         new LivenessSection(proofReport.findings()).addArguments(proofReport, out);
-        if (!proofReport.generatedInvariants().isEmpty()) {
-            out.addHeading("Generated invariants, also proved");
-            out.addItems("", proofReport.generatedInvariants());
-        }
+        addGeneratedInvariants(out);
         if (!proofReport.omittedClaims().isEmpty()) {
             out.addHeading("Not covered by this proof");
             addOmittedClaims(out);
         }
+        addBasis(out);
+    }
+
+    /// Adds only the parts that concern no single claim or contract.
+    void addWithoutClaims(DocumentBuilder out) {
+        if (!proofReport.findings().contracts().stream().allMatch(ContractUse::isProved)) {
+            out.addText(Severity.CAUTION, 1, ContractsSection.RISK);
+        }
+        addBasis(out);
+        addGeneratedInvariants(out);
+    }
+
+    private void addGeneratedInvariants(DocumentBuilder out) {
+        if (!proofReport.generatedInvariants().isEmpty()) {
+            out.addHeading("Generated invariants, also proved");
+            out.addItems("", proofReport.generatedInvariants());
+        }
+    }
+
+    private void addBasis(DocumentBuilder out) {
         if (proofReport.parameters().size() > MAX_LISTED_ITEMS) {
             out.addHeading("Bounds");
             out.addItems("", proofReport.parameters());

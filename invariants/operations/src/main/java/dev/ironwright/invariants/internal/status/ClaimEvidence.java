@@ -74,7 +74,9 @@ public record ClaimEvidence(
                             checked.scope(),
                             checked.explanation()
                                     + " Its proof may be vacuous too. "
-                                    + proved.explanation())
+                                    + proved.explanation(),
+                            0,
+                            checked.hasAssumptions())
                     : proved;
         }
 
@@ -114,7 +116,8 @@ public record ClaimEvidence(
                                     ProvedSection.summaryOf(parameters))
                             .strip(),
                     String.join(" ", Values.prepend(sentence, Values.concat(remarks, assumptions))),
-                    tested.size());
+                    tested.size(),
+                    false);
         }
     }
 

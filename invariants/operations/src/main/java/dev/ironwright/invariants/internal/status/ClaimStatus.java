@@ -15,10 +15,13 @@ import java.util.List;
 /// @param scope the bounds of a search or the conditions of a proof, such as `at hosts=3`
 /// @param explanation one or more sentences that explain the verdict
 /// @param contractCount the number of tested contracts that a proof assumes
+/// @param hasAssumptions whether the scope starts with the claim's eventual assumptions
 public record ClaimStatus(
-        ClaimVerdict verdict, String scope, String explanation, int contractCount) {
-
-    private static final String ASSUMING = "assuming ";
+        ClaimVerdict verdict,
+        String scope,
+        String explanation,
+        int contractCount,
+        boolean hasAssumptions) {
 
     public static final ClaimStatus UNCHECKED =
             new ClaimStatus(ClaimVerdict.NOT_CHECKED, "", "This claim has not been checked yet.");
@@ -28,7 +31,7 @@ public record ClaimStatus(
                     ClaimVerdict.NOT_CHECKED, "", "This claim does not apply within these bounds.");
 
     public ClaimStatus(ClaimVerdict verdict, String scope, String explanation) {
-        this(verdict, scope, explanation, 0);
+        this(verdict, scope, explanation, 0, false);
     }
 
     /// Returns the verdict's display text, with the number of assumed contracts.
@@ -57,14 +60,10 @@ public record ClaimStatus(
         }
         return new ClaimStatus(
                 verdict,
-                ASSUMING + AssumptionText.namesOf(claim) + (scope.isEmpty() ? "" : ", " + scope),
+                "assuming " + AssumptionText.namesOf(claim) + (scope.isEmpty() ? "" : ", " + scope),
                 explanation + AssumptionText.sentencesFor(List.of(claim)),
-                contractCount);
-    }
-
-    /// Returns true if the scope names eventual assumptions.
-    public boolean hasAssumptions() {
-        return scope.startsWith(ASSUMING);
+                contractCount,
+                true);
     }
 
     /// Returns the bounds and the network of an instance.
