@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Runs a random search during an exhaustive one, whose progress events pause and resume it. The
 /// two share no tables, so the exhaustive search keeps its counts.
@@ -103,10 +104,28 @@ final class BackgroundRandomSearch implements Progress.Listener, AutoCloseable {
         if (task == null && !control.stopped()) {
             var options = new RandomSearch.Options(0, Long.MAX_VALUE, WalkPlan.Choice.GUIDED);
             var plan = share.plan().withWorkers(share.threads());
-            task =
-                    Watchdog.startDaemon(
-                            "random-search", () -> search.run(options, plan, control, _ -> {}));
+            task = startTask(() -> search.run(options, plan, control, _ -> {}));
         }
+    }
+
+    /// Reports a crash as an uncaught exception. The exhaustive search continues, because its
+    /// verdict does not depend on the random one.
+    static Future<WalkReport> startTask(Supplier<WalkReport> walks) {
+        return Watchdog.startDaemon(
+                "random-search",
+                () -> {
+                    try {
+                        return walks.get();
+                    } catch (RuntimeException | Error e) {
+                        var thread = Thread.currentThread();
+                        var message =
+                                "the random search failed, and the check continues without it: "
+                                        + e;
+                        thread.getUncaughtExceptionHandler()
+                                .uncaughtException(thread, new IllegalStateException(message, e));
+                        throw e;
+                    }
+                });
     }
 
     private static void setRunning(Stopwatch stopwatch, boolean runs) {

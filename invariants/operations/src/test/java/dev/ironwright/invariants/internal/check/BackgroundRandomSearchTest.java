@@ -2,6 +2,7 @@ package dev.ironwright.invariants.internal.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Ticker;
@@ -31,9 +32,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
@@ -133,6 +136,20 @@ class BackgroundRandomSearchTest {
         } finally {
             HANG.release(Integer.MAX_VALUE);
         }
+    }
+
+    @Test
+    void crashOfTheRandomSearchIsReported() {
+        var crash = new ArithmeticException("a bug");
+        var reported = new ArrayList<Throwable>();
+        var task =
+                BackgroundRandomSearch.startTask(() -> {
+                    Thread.currentThread()
+                            .setUncaughtExceptionHandler((_, e) -> reported.add(e.getCause()));
+                    throw crash;
+                });
+        assertThrows(ExecutionException.class, task::get);
+        assertEquals(List.of(crash), reported);
     }
 
     @Test
