@@ -6,6 +6,7 @@ import dev.ironwright.explorer.steps.StepErrors;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.UsualCause;
 
 import java.util.ArrayDeque;
@@ -154,12 +155,13 @@ final class CrashOutcomes {
                     .asException();
         }
         if (firstOutcomes.isEmpty()) {
-            throw new Mistake(
+            var error =
+                    new Mistake(
                             Mistake.Kind.MALFORMED,
                             Mistake.Site.of(instance.model().type(), "setup"),
                             "a crash has no outcome in the state " + hostState,
-                            "Return at least one state from the function given to `crashesOneOf`.")
-                    .asException();
+                            "Return at least one state from the function given to `crashesOneOf`.");
+            throw new MistakeException(error, new NoCrashOutcomeException());
         }
         return firstOutcomes;
     }

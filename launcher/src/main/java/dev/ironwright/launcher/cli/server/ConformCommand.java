@@ -182,8 +182,7 @@ public final class ConformCommand implements Command {
         try {
             return modelChoice.compileModel();
         } catch (LoadException e) {
-            if (options.positionalArgument(1).isPresent()
-                    || !String.valueOf(e.getMessage()).startsWith("no such model")) {
+            if (options.positionalArgument(1).isPresent() || !e.isUnknownName()) {
                 throw e;
             }
             throw CommandFailure.usageError(

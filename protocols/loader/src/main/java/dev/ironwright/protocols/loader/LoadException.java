@@ -19,10 +19,16 @@ public final class LoadException extends RuntimeException {
                     .thenComparingInt(Diagnostic::column);
 
     private final transient List<Diagnostic> diagnostics;
+    private final boolean isUnknownName;
 
     /// @param message the problem, followed by the remedy
     public LoadException(String message, List<Diagnostic> diagnostics) {
+        this(message, diagnostics, false);
+    }
+
+    private LoadException(String message, List<Diagnostic> diagnostics, boolean isUnknownName) {
         super(message);
+        this.isUnknownName = isUnknownName;
         this.diagnostics = diagnostics.stream().sorted(SOURCE_ORDER).toList();
     }
 
@@ -35,6 +41,17 @@ public final class LoadException extends RuntimeException {
     public LoadException(String message, Throwable cause) {
         super(message, cause);
         this.diagnostics = List.of();
+        this.isUnknownName = false;
+    }
+
+    static LoadException ofUnknownName(String message) {
+        return new LoadException(message, List.of(), true);
+    }
+
+    /// Returns true if the model's name is neither built in nor a path.
+    /// For internal use; this member is not public API.
+    public boolean isUnknownName() {
+        return isUnknownName;
     }
 
     /// Returns the errors in source order.

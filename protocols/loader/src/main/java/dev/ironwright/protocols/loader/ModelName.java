@@ -99,7 +99,7 @@ sealed interface ModelName {
             return new LoadException(
                     "no such file: %s; specify %s".formatted(name, ACCEPTED_MODEL_KINDS));
         }
-        return new LoadException(
+        return LoadException.ofUnknownName(
                 "no such model: %s%s"
                         .formatted(
                                 name, ClosestName.suggestionText(name, library.protocolNames())));

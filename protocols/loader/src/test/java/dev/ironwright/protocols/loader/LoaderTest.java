@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.loader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -303,5 +304,13 @@ class LoaderTest {
     @Test
     void emptySourceListIsRejected() {
         assertThrows(LoadException.class, () -> Loader.compile(List.of()));
+    }
+
+    @Test
+    void unknownNameDiffersFromAMissingFile() {
+        assertTrue(assertThrows(LoadException.class, () -> Loader.load("absent")).isUnknownName());
+        assertFalse(
+                assertThrows(LoadException.class, () -> Loader.load("Absent.java"))
+                        .isUnknownName());
     }
 }

@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.rows.Row;
 import dev.ironwright.explorer.tables.Arrival;
+import dev.ironwright.explorer.tables.NoCrashOutcomeException;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.FixedTuples;
@@ -341,7 +342,7 @@ final class StateSampler {
     private static void requireStepFailure(MistakeException exception) {
         var error = exception.mistake();
         if (!STEP_FAILURES.contains(error.kind())
-                && !error.what().startsWith("a crash has no outcome")) {
+                && !(exception.getCause() instanceof NoCrashOutcomeException)) {
             throw exception;
         }
     }
