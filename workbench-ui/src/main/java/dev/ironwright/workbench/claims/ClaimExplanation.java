@@ -43,7 +43,7 @@ final class ClaimExplanation {
                     isSameVersion || row.outdatedStatus().isPresent()
                             ? latestFinding
                             : row.finding();
-            job.start(() -> Values.map(linesOf(row, finding), ControlWording::of), lines::set);
+            job.start(() -> ControlWording.during(() -> linesOf(row, finding)), lines::set);
         }
     }
 

@@ -27,7 +27,7 @@ public record ClaimFinding(
         var search = evidence.livenessReport();
         return evidence.includesClaim(claimName)
                 ? new ClaimFinding(
-                        ClaimStatus.of(claimName, search),
+                        ControlWording.during(() -> ClaimStatus.of(claimName, search)),
                         new SearchedClaim(claimName, search).evaluationCount(),
                         Optional.of(evidence))
                 : new ClaimFinding(ClaimStatus.NOT_APPLICABLE, 0, Optional.empty());

@@ -77,8 +77,8 @@ final class ProofLineRenderer {
     }
 
     Line register(ReportLine line) {
-        var reworded = ControlWording.of(line);
-        allLines.add(reworded);
-        return new Line(reworded.style(), reworded.text(), allLines.size() - 1);
+
+        allLines.add(line);
+        return new Line(line.style(), line.text(), allLines.size() - 1);
     }
 }

@@ -19,7 +19,6 @@ import dev.ironwright.invariants.internal.prove.ProvedSection;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
-import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBlock.Text;
@@ -391,10 +390,7 @@ final class ProofResultBuilder {
                 new ProofResult(
                         task.method(),
                         task.inputs(),
-                        new Sentence(
-                                verdict.severity(),
-                                verdict.openingWords(),
-                                ControlWording.of(verdict.text())),
+                        verdict,
                         Values.concat(renderer.linesOf(summary), reportLines),
                         ImmutableMap.copyOf(claims),
                         List.copyOf(suggestionsByBody.values()),

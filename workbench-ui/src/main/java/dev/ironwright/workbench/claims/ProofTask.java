@@ -34,6 +34,10 @@ public record ProofTask(
 
     /// Blocks until the result is known.
     public Output run(Control control, Consumer<String> progress) {
+        return ControlWording.during(() -> runMethod(control, progress));
+    }
+
+    private Output runMethod(Control control, Consumer<String> progress) {
         var builder = new ProofResultBuilder(this);
         var names = request.propertyNames();
         var plan =

@@ -149,11 +149,7 @@ public final class ProofViewModel {
         error.set("");
         progress.set("preparing");
         runningTask.set(Optional.of(task));
-        job.start(
-                task::run,
-                text -> progress.set(ControlWording.of(text)),
-                output -> finish(task, output),
-                this::fail);
+        job.start(task::run, progress::set, output -> finish(task, output), this::fail);
     }
 
     private void finish(ProofTask task, ProofTask.Output output) {
@@ -182,7 +178,7 @@ public final class ProofViewModel {
     }
 
     public void showError(String reason) {
-        error.set(ControlWording.of(reason));
+        error.set(reason);
     }
 
     /// Stops the task, which still delivers its partial result.

@@ -1,15 +1,24 @@
 package dev.ironwright.workbench.claims;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.InductionLimits;
+import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.internal.advice.Advice;
 
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 class ControlWordingTest {
@@ -39,24 +48,43 @@ class ControlWordingTest {
                             .results()
                             .map(it -> it.group())
                             .filter(it -> it.contains(" "))
-                            .filter(TERMINAL_ADVICE.asPredicate())
                             .forEach(messages::add);
                 }
             }
         }
         assertTrue(messages.size() > 20, messages::toString);
-        assertEquals(
-                List.of(),
-                messages.stream()
-                        .map(ControlWording::of)
-                        .filter(TERMINAL_ADVICE.asPredicate())
-                        .toList());
+        assertEquals(List.of(), messages.stream().filter(TERMINAL_ADVICE.asPredicate()).toList());
     }
 
     @Test
-    void codeAndStatesAreNotRewritten() {
-        var state = ReportLine.of(ReportLine.Style.CODE, "hint=\"try --infer\"");
-        assertEquals(state, ControlWording.of(state));
-        assertEquals("click Infer and prove", ControlWording.of("try --infer"));
+    void noAdviceInTheWindowNamesAnOptionOrACommand() {
+        for (var advice : Advice.values()) {
+            var text = ControlWording.during(() -> advice.text("hosts"));
+            assertFalse(TERMINAL_ADVICE.matcher(text).find(), text);
+            assertEquals(advice.text("hosts").contains("hosts"), text.contains("hosts"), text);
+        }
+    }
+
+    @Test
+    void argumentsAreNotRewritten() {
+        assertEquals(
+                "Select try --infer and click Prove",
+                ControlWording.during(() -> Advice.CHECK_REFINEMENT.text("try --infer")));
+    }
+
+    @Test
+    void wordingReachesTheThreadOfAnInductionCheckAndEndsWithItsTask() {
+        var texts = new ArrayList<String>();
+        var budget = new TimeBudget(InductionLimits.DEFAULT, new Control());
+        Supplier<List<String>> check =
+                () -> {
+                    HangGuard.runWithWatchdog(
+                            Duration.ofMinutes(1),
+                            budget,
+                            () -> texts.add(Advice.INFER_AND_PROVE.text()));
+                    return texts;
+                };
+        assertEquals(List.of("click Infer and prove"), ControlWording.during(check));
+        assertEquals("try --infer", check.get().getLast());
     }
 }

@@ -331,7 +331,10 @@ class FailedProofWindowTest {
             window.await(proof.errorProperty(), it -> it.contains("Time limit"));
             Fx.run(() -> proof.options().timeLimitProperty().set("1 ms"));
             assertTrue(
-                    run(window, "#prove-claims").verdict().text().endsWith("Increase Time limit."));
+                    run(window, "#prove-claims")
+                            .verdict()
+                            .text()
+                            .endsWith("Increase Time limit under Options."));
 
             Fx.run(() -> proof.options().timeLimitProperty().set("5m"));
             window.click("#proof-options");
@@ -414,6 +417,7 @@ class FailedProofWindowTest {
                     window.text(".banner-headline"));
             assertTrue(text(window, ".claims-table").contains("only tested"));
             assertFalse((details + text(window, "#proof-result")).contains("Proved"));
+            assertTrue(details.contains("the prover does not support"), details);
             assertTrue(details.contains("Assumes Latches: Every door latches."), details);
             assertNothingIsGreen(window);
         }

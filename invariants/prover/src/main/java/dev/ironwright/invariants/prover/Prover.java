@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CheckReturnValue;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
+import dev.ironwright.invariants.internal.advice.Wording;
 import dev.ironwright.invariants.prover.source.SourceIndex;
 import dev.ironwright.invariants.prover.validation.ModelSizes;
 import dev.ironwright.protocols.loader.Loaded;
@@ -54,7 +55,8 @@ public final class Prover {
                 new TimeBudget(
                         InductionLimits.DEFAULT.withTotalTimeLimit(request.timeLimit()), control);
         var run = new ProofRun(loadedModel, request, budget, progressListener);
-        var task = new FutureTask<>(run::run);
+        var wording = Wording.current().bindings();
+        var task = new FutureTask<ProofOutcome>(() -> wording.call(run::run));
         Thread.ofPlatform().daemon().name("prover").stackSize(STACK_BYTES).start(task);
         return run.report(await(task, budget).orElseGet(run::stoppedOutcome));
     }

@@ -8,6 +8,7 @@ import dev.ironwright.explorer.Order;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.options.ProgramName;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Values;
@@ -211,8 +212,9 @@ public record VerdictSentence(Report report, boolean startsFromTrace) {
     /// Returns a sentence, after a space, if the verdict relies on a sampled symmetry.
     public String sampledSymmetryNote() {
         return report.symmetry().sampled()
-                ? " This relies on the declared symmetry, which was only sampled; use --symmetry"
-                        + " off to verify the result fully."
+                ? " This relies on the declared symmetry, which was only sampled; "
+                        + Advice.DISABLE_SYMMETRY.text()
+                        + " to verify the result fully."
                 : "";
     }
 

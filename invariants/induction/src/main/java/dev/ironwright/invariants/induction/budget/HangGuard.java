@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.induction.budget;
 
 import dev.ironwright.explorer.steps.Watchdog;
+import dev.ironwright.invariants.internal.advice.Wording;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 
@@ -38,7 +39,10 @@ public final class HangGuard {
     public static void runWithWatchdog(Duration callTimeout, TimeBudget budget, Runnable task) {
         var guard = new HangGuard(callTimeout, budget);
         var scopedBindings =
-                ScopedValue.where(CURRENT_WATCHDOG, guard.watchdog).where(CURRENT_BUDGET, budget);
+                Wording.current()
+                        .bindings()
+                        .where(CURRENT_WATCHDOG, guard.watchdog)
+                        .where(CURRENT_BUDGET, budget);
         var future =
                 Watchdog.startDaemon(
                         "induction", Executors.callable(() -> scopedBindings.run(task)));

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.induction.budget;
 import com.google.common.math.LongMath;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.advice.Advice;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -95,7 +96,9 @@ public final class TimeBudget {
             return "the check was interrupted";
         }
         return isTimedOutOrCancelled()
-                ? "the time limit was reached. Increase --max-time, or choose smaller bounds"
+                ? "the time limit was reached. "
+                        + Advice.INCREASE_TIME_LIMIT.text()
+                        + ", or choose smaller bounds"
                 : "the work limit was reached. Choose smaller bounds";
     }
 }

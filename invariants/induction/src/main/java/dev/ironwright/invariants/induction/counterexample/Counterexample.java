@@ -2,6 +2,7 @@ package dev.ironwright.invariants.induction.counterexample;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Claim;
 
 import java.util.List;
@@ -37,8 +38,9 @@ public record Counterexample(
     /// Returns what to do if there is no suggested invariant.
     public String adviceWithoutLemma() {
         if (!lemmaSearchFinished) {
-            return "The search for a lemma that excludes the counterexample did not finish. Use"
-                    + " infer to find lemmas.";
+            return "The search for a lemma that excludes the counterexample did not finish. "
+                    + Advice.USE_INFERENCE.text()
+                    + " to find lemmas.";
         }
         return "No short lemma was found that excludes the counterexample and holds in the explored"
                 + " states. Add an invariant over all packets (Packets), an existential one"

@@ -8,6 +8,7 @@ import dev.ironwright.invariants.induction.domain.PacketGroup;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.formula.VariableRange;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.model.ClaimType;
 
@@ -150,7 +151,8 @@ public final class ClaimEncoder {
                             != claimVariables.claimHolds(
                                     assignmentWithSubset(variableValues, isInFlight, true))) {
                 throw claimVariables.unsupportedClaimError(
-                        "depends on the order of packets", "Verify the claim with check");
+                        "depends on the order of packets",
+                        "Verify the claim " + Advice.WITH_SEARCH.text());
             }
             violatingSubsets.set(subsetMask, !claimHolds);
         }

@@ -12,6 +12,7 @@ import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.formula.VariableRange;
 import dev.ironwright.invariants.induction.symbolic.SymbolicInputs;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
@@ -88,11 +89,11 @@ final class ClaimVariables {
             case Component.AllCopies _ ->
                     throw unsupportedClaimError(
                             "counts copies of packets",
-                            "Use Packets<…>, or verify the claim with check");
+                            "Use Packets<…>, or verify the claim " + Advice.WITH_SEARCH.text());
             case Component.Changes _ ->
                     throw unsupportedClaimError(
                             "compares the states before and after a step",
-                            "Omit the claim, and verify it with check");
+                            "Omit the claim, and verify it " + Advice.WITH_SEARCH.text());
         };
     }
 

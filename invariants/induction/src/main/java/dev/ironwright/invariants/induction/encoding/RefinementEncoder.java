@@ -11,6 +11,7 @@ import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.formula.VariableRange;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.model.ClaimType;
 
@@ -50,7 +51,7 @@ public final class RefinementEncoder {
         claimVariables = new ClaimVariables(stateSpace, claimType);
         if (!claimVariables.packetGroupVariables().isEmpty()) {
             throw claimVariables.unsupportedClaimError(
-                    "abstracts from a set of packets", "Verify it with check");
+                    "abstracts from a set of packets", "Verify it " + Advice.WITH_SEARCH.text());
         }
         double assignmentCount =
                 claimVariables.variableRanges().stream()

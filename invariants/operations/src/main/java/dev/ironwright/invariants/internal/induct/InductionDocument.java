@@ -10,6 +10,7 @@ import dev.ironwright.invariants.induction.ObligationOutcome;
 import dev.ironwright.invariants.induction.counterexample.Counterexample;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Sentence;
@@ -365,7 +366,7 @@ public record InductionDocument(InductionReport inductionReport) {
     static void addRefinements(InductionReport report, DocumentBuilder out) {
         report.refinementOutcomes()
                 .forEach((refinementName, checkOutcome) -> {
-                    var hint = ". Add --property %s to induct ".formatted(refinementName);
+                    var hint = ". " + Advice.CHECK_REFINEMENT.text(refinementName) + " ";
                     switch (checkOutcome) {
                         case ObligationOutcome.Holds _ ->
                                 out.addText(

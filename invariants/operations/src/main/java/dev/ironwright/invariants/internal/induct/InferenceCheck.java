@@ -12,6 +12,7 @@ import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.prover.Prover;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.protocols.loader.LoadException;
@@ -57,7 +58,7 @@ public record InferenceCheck(
         Optional<InductionReport> confirmationReport = Optional.empty();
         Optional<String> unconfirmedReason = Optional.empty();
         if (outcome instanceof InferenceOutcome.Inductive inductiveResult) {
-            progressListener.accept("confirming the lemmas with induct");
+            progressListener.accept("confirming the lemmas " + Advice.WITH_INDUCTION.text());
             var remainingTime = searchPlan.maxTime().minus(stopwatch.elapsed());
             try {
                 confirmationReport =
@@ -74,7 +75,8 @@ public record InferenceCheck(
             if (confirmationReport.filter(InductionReport::isRefuted).isPresent()) {
                 outcome =
                         rejectedOutcome(
-                                "induct refutes "
+                                Advice.INDUCTION_NAME.text()
+                                        + " refutes "
                                         + String.join(
                                                 ", ", confirmationReport.get().brokenClaimNames()));
             } else if (!inductiveResult.withheldLemmas().isEmpty()) {

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
@@ -287,8 +288,9 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                         ? PacketOrder.advice(instance)
                         : "A lemma compares up to three hosts, packets, variables or elements of"
                                 + " their collections. Add a helper method for a missing term, or"
-                                + " write an invariant that excludes this state and name it with"
-                                + " --property.");
+                                + " write an invariant that excludes this state and "
+                                + Advice.SELECT_CLAIM.text()
+                                + ".");
     }
 
     private static String describeBounds(Instance instance) {
@@ -323,7 +325,8 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                     out.addText(
                             Severity.GOOD,
                             1,
-                            "induct confirms the printed lemmas at "
+                            Advice.INDUCTION_NAME.text()
+                                    + " confirms the printed lemmas at "
                                     + describeBounds(inferenceResult.instance()));
                     InductionDocument.addRefinements(report, out);
                 });
@@ -331,7 +334,8 @@ public record InferenceDocument(InferenceResult inferenceResult) {
                 .unconfirmedReason()
                 .ifPresent(reason ->
                         out.addWarning(
-                                "induct did not confirm the printed lemmas: "
+                                Advice.INDUCTION_NAME.text()
+                                        + " did not confirm the printed lemmas: "
                                         + reason.replaceFirst("\\.$", "")));
         out.addItems("Never in flight twice, by the lemmas", inductiveResult.singleCopyMessages());
         InductionDocument.addDomains(inductiveResult.domains(), out);

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.internal.induct;
 
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.model.Instance;
 
@@ -16,9 +17,8 @@ public final class PacketOrder {
     public static String advice(Instance instance) {
         var network =
                 instance.setup().network().loses() ? Network.UNORDERED_LOSSY : Network.UNORDERED;
-        return "The order of packets is ignored, although the network is ordered. Run check with"
-                + " --network "
-                + network.label()
+        return "The order of packets is ignored, although the network is ordered. "
+                + Advice.CHECK_ON_NETWORK.text(network.label())
                 + ": if a claim fails there, no stronger invariant can help.";
     }
 }

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.internal.prove;
 
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.loader.Loaded;
@@ -17,10 +18,11 @@ record ExceededMaximums(Loaded loadedModel) {
         for (var bound : ProofAttempt.boundsWithMaximum(loadedModel.model())) {
             if (exceedsMaximum(valuesByBound.getOrDefault(bound.name(), List.of()), bound.max())) {
                 out.addWarning(
-                        ("%1$s exceeds its @Range maximum of %2$d in this counterexample. If the"
-                                        + " protocol relies on that maximum, assume it with"
-                                        + " --keep-maximum %1$s")
-                                .formatted(bound.name(), bound.max()));
+                        "%s exceeds its @Range maximum of %d in this counterexample. If the protocol relies on that maximum, %s"
+                                .formatted(
+                                        bound.name(),
+                                        bound.max(),
+                                        Advice.KEEP_MAXIMUM.text(bound.name())));
             }
         }
     }

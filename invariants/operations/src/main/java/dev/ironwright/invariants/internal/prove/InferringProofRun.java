@@ -17,6 +17,7 @@ import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
 import dev.ironwright.invariants.induction.inference.ProofTarget;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.invariants.prover.ProofOutcome;
@@ -126,7 +127,8 @@ final class InferringProofRun {
         if (invariantNames.isEmpty()) {
             throw new InductionException(
                     "lemmas are inferred only for state invariants that apply at the default"
-                            + " bounds. Also name one with --property");
+                            + " bounds. Also "
+                            + Advice.SELECT_INVARIANT.text());
         }
         var inferenceRequest =
                 new InferenceRequest(

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.internal.prove;
 
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.ObligationOutcome;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.solver.Answer;
@@ -57,8 +58,9 @@ record OpenObligationsSection(
         explained.stream().limit(MAX_SHOWN_COUNTEREXAMPLES).forEach(this::addCounterexample);
         if (explained.size() > MAX_SHOWN_COUNTEREXAMPLES) {
             out.addText(
-                    "To see the counterexamples of another claim, use --property NAME"
-                            + " --assume-lemmas. --format json has all of them.");
+                    "To see the counterexamples of another claim, "
+                            + Advice.SHOW_OTHER_CLAIM.text()
+                            + ".");
         }
     }
 
@@ -149,7 +151,9 @@ record OpenObligationsSection(
         var action = failure.obligation().actionName();
         if (action.isEmpty()) {
             return "This may be false at other bounds, and lemmas cannot help. Search at the bounds"
-                    + " that you suspect with --set NAME=VALUE.";
+                    + " that you suspect"
+                    + Advice.SEARCH_AT_BOUNDS.text()
+                    + ".";
         }
         if (action.get().equals(EnvironmentSteps.STUTTERING)) {
             return "Make the claim allow a step that changes nothing.";
@@ -165,12 +169,18 @@ record OpenObligationsSection(
                             + " the state by a lemma. If the code uses none, please report a bug.";
         }
         return failure.answer() == Answer.SAT
-                ? "It reports a counterexample, but no small one was found, so another --seed will"
-                        + " not help. Search at the large bounds that you suspect with --set"
-                        + " NAME=VALUE. If the claim depends on counting, see \"Sizes of sets\" in"
+                ? "It reports a counterexample, but no small one was found"
+                        + Advice.SEED_CANNOT_HELP.text()
+                        + ". Search at the large bounds that you suspect"
+                        + Advice.SEARCH_AT_BOUNDS.text()
+                        + ". If the claim depends on counting, see \"Sizes of sets\" in"
                         + " the manual's proof reference."
                 : "It gave up, and no small counterexample was found. Split the claim into smaller"
-                        + " lemmas, try another --seed, or search at the large bounds that you"
-                        + " suspect with --set NAME=VALUE.";
+                        + " lemmas,"
+                        + Advice.TRY_ANOTHER_SEED.text()
+                        + " or search at the large bounds that you"
+                        + " suspect"
+                        + Advice.SEARCH_AT_BOUNDS.text()
+                        + ".";
     }
 }

@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
 import dev.ironwright.invariants.internal.induct.InferenceDocument;
@@ -281,7 +282,7 @@ public record ProofDocument(
             out.addHeading("Lemmas that the proof could not use");
             droppedLemmas.forEach((lemmaName, reason) -> out.addText(lemmaName + ": " + reason));
             if (inference.isEmpty()) {
-                out.addText("To see why one fails, prove it with --property.");
+                out.addText("To see why one fails, " + Advice.PROVE_LEMMA.text() + ".");
             }
         }
     }
@@ -310,12 +311,13 @@ public record ProofDocument(
             case ProofOutcome.Conditional it ->
                     Sentence.caution(
                             "Conditional: ",
-                            "the obligations of %s hold, with %s assumed. This is not a proof; run prove without --assume-lemmas for one."
+                            "the obligations of %s hold, with %s assumed. This is not a proof; %s for one."
                                             .formatted(
                                                     TextFormat.joinWithAnd(it.claimNames()),
                                                     formatCount(
                                                             it.assumedNames().size(),
-                                                            "other claim"))
+                                                            "other claim"),
+                                                    Advice.STOP_ASSUMING.text())
                                     + LivenessSection.sentenceOn(it.livenessAssumptions())
                                     + ProofCaveats.of(proofReport).sentences());
             case ProofOutcome.NotInductive(var _, var instance, var _, var _) ->
@@ -330,7 +332,9 @@ public record ProofDocument(
                             "Unknown: ", new UndecidedSection(proofReport, undecided).describe());
             case ProofOutcome.Unsupported it ->
                     Sentence.caution(
-                            "Unsupported: ", describeUnsupported(it, "prove does not support "));
+                            "Unsupported: ",
+                            describeUnsupported(
+                                    it, Advice.PROVER_NAME.text() + " does not support "));
             case ProofOutcome.SolverUnavailable _ ->
                     Sentence.bad(
                             "Error: ",
@@ -364,15 +368,16 @@ public record ProofDocument(
                     + " depend on it.";
         }
         if (inference.isPresent()) {
-            return "Write an invariant that excludes the counterexample, and also name it with"
-                    + " --property.";
+            return "Write an invariant that excludes the counterexample, and also "
+                    + Advice.SELECT_CLAIM.text()
+                    + ".";
         }
         if (!proofReport.droppedLemmas().isEmpty()) {
             return "First fix the lemmas that the proof could not use.";
         }
         boolean canInfer = !InductionCheck.candidateInvariantNames(loadedModel.model()).isEmpty();
         return "Add a lemma that excludes the state before the step"
-                + (canInfer ? ", or try --infer." : ".");
+                + (canInfer ? ", or " + Advice.INFER_AND_PROVE.text() + "." : ".");
     }
 
     private String describeProof() {

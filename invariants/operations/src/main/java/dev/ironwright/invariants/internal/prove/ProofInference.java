@@ -2,6 +2,7 @@ package dev.ironwright.invariants.internal.prove;
 
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
+import dev.ironwright.invariants.internal.advice.Advice;
 
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +23,13 @@ public record ProofInference(
                     case InferenceOutcome.Unknown it -> Optional.of(it.reason());
                     case InferenceOutcome.NoInvariant(var step, var _, var _) ->
                             Optional.of(
-                                    "no lemma of the supported form excludes a state from which %s breaks %s. Run infer to see that state"
+                                    "no lemma of the supported form excludes a state from which %s breaks %s. %s to see that state"
                                             .formatted(
                                                     step.actionName(),
                                                     step.lemmaDescription().isPresent()
                                                             ? "a candidate lemma"
-                                                            : step.claimName()));
+                                                            : step.claimName(),
+                                                    Advice.RUN_INFERENCE.text()));
                     case InferenceOutcome.Inductive _, InferenceOutcome.Violated _ ->
                             Optional.empty();
                 });

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.internal.prove;
 
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.internal.induct.PacketOrder;
 import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.invariants.prover.ProofFindings;
@@ -68,7 +69,9 @@ record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecide
                                                                     .failures()
                                                                     .getFirst())));
             case TIME_LIMIT ->
-                    "the time limit expired, so nothing was proved. Increase --max-time.";
+                    "the time limit expired, so nothing was proved. "
+                            + Advice.INCREASE_TIME_LIMIT.text()
+                            + ".";
             case CANCELLED -> "the proof was cancelled, so nothing was proved.";
         };
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.prover.library;
 
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Failures;
@@ -85,7 +86,7 @@ final class SetupMethods {
         if (!ordinal.isNumber()) {
             throw new UnsupportedConstructException(
                     "a network that depends on the bounds",
-                    "Fix the bound that selects it with --set.");
+                    "Fix the bound that selects it " + Advice.WITH_FIXED_BOUNDS.text() + ".");
         }
         return List.of(Network.values()).get((int) ordinal.value());
     }

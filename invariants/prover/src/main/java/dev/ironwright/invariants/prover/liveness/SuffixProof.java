@@ -8,6 +8,7 @@ import static dev.ironwright.invariants.prover.logic.Terms.truth;
 
 import com.google.common.collect.Maps;
 
+import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.invariants.prover.logic.Aggregates;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
@@ -33,9 +34,6 @@ import java.util.function.Function;
 /// Proves a liveness claim by contradiction. It assumes a fair behaviour that violates the claim, and
 /// collects facts about a [Suffix] of it until no reachable state has them all.
 final class SuffixProof {
-    private static final String MAY_BE_FALSE =
-            "The claim may be false at larger bounds; try liveness with --set NAME=VALUE. If it is"
-                    + " true, ";
 
     private static final String MAY_REORDER =
             " A fair step may also do nothing but reorder a collection; skip such a step, or use"
@@ -376,7 +374,7 @@ final class SuffixProof {
         if (suffix.steps().isEmpty()) {
             return new LivenessResult.Open(
                     "the system may stop short of the goal",
-                    MAY_BE_FALSE
+                    mayBeFalse()
                             + "a lemma is missing: state why a fair step is enabled while the goal"
                             + " is pending."
                             + (system.evaluator().tracksCopies() ? MAY_REORDER : ""),
@@ -385,7 +383,7 @@ final class SuffixProof {
         }
         var advice =
                 new StringBuilder(
-                        MAY_BE_FALSE
+                        mayBeFalse()
                                 + "a rank may be missing: add a @Rank method that these steps"
                                 + " lower, or a lemma that limits what they raise.");
         for (var method : claim.rankMethods()) {
@@ -408,5 +406,11 @@ final class SuffixProof {
                 advice.toString(),
                 stop,
                 true);
+    }
+
+    private static String mayBeFalse() {
+        return "The claim may be false at larger bounds; "
+                + Advice.CHECK_LIVENESS_AT_BOUNDS.text()
+                + ". If it is true, ";
     }
 }
