@@ -83,6 +83,10 @@ final class ClaimTree {
         return theorems;
     }
 
+    Optional<String> firstClaimName() {
+        return roots.stream().findFirst().map(ClaimRow::name);
+    }
+
     List<String> lemmaNamesOf(ClaimRow row) {
         return outline.lemmasOf(row.name());
     }

@@ -284,7 +284,17 @@ public final class ClaimsPageViewModel {
     }
 
     private void onLemmasFound() {
+        // The default selection moves to the first theorem, which may only now be known.
+        boolean isDefault =
+                selectedRow().equals(allRows.get().stream().findFirst())
+                        && selectedRow()
+                                .filter(it -> it.status().equals(ClaimStatus.UNCHECKED))
+                                .isPresent()
+                        && !isBusy.get();
         refresh();
+        if (isDefault) {
+            selectedClaimName.set(tree().firstClaimName());
+        }
         proof.currentResult().ifPresent(this::selectSubjectOf);
     }
 

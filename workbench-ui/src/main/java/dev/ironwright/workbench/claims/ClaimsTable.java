@@ -105,11 +105,20 @@ final class ClaimsTable extends TreeTableView<Entry> {
                                 tuplesColumn,
                                 timeColumn));
         setTreeColumn(nameColumn);
+        Runnable updateColumns =
+                () -> {
+                    boolean hasResult = proof.resultProperty().get().isPresent();
+                    boolean isSearched =
+                            model.allRowsProperty().get().stream()
+                                    .anyMatch(it -> it.finding().evidence().isPresent());
+                    statusColumn.setMinWidth(isSearched && !hasResult ? 210 : 270);
+                    tuplesColumn.setVisible(isSearched && !hasResult);
+                    timeColumn.setVisible(isSearched && !hasResult);
+                };
+        model.allRowsProperty().subscribe(_ -> updateColumns.run());
         proof.resultProperty()
-                .subscribe(result -> {
-                    statusColumn.setMinWidth(result.isEmpty() ? 210 : 270);
-                    tuplesColumn.setVisible(result.isEmpty());
-                    timeColumn.setVisible(result.isEmpty());
+                .subscribe(_ -> {
+                    updateColumns.run();
                     refresh();
                 });
     }

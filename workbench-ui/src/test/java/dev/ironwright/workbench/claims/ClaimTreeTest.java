@@ -78,6 +78,8 @@ class ClaimTreeTest {
                         .findFirst()
                         .orElseThrow();
         assertEquals("theorem", ((ClaimEntry) theorem.entry()).kindText());
+        assertEquals(
+                Optional.of("StableLeaderDecides"), window.claims().selectedClaimProperty().get());
         var shape = format(theorem.children());
         assertTrue(
                 shape.startsWith("LeaderIsStable LiveMajority ") && shape.contains("LogFills("),
