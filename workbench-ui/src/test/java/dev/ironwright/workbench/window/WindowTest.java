@@ -247,6 +247,8 @@ class WindowTest {
                     RunState.Finished.class::isInstance);
             var lanes = window.model().trace().sequenceDiagramProperty().get().lanes();
             assertTrue(lanes.stream().anyMatch(it -> it.name().equals("shared")), lanes::toString);
+            window.until("the reason", () -> window.shows("#no-generated-code"));
+            assertTrue(window.text("#no-generated-code").contains("shared variables"));
             window.screenshot("15-shared");
         }
     }
