@@ -49,7 +49,8 @@ public final class TraceCodePane extends VBox {
         generatedButton.getStyleClass().addAll(Styles.FLAT, "heading", "diagram-choice");
         stepView.addToHeader(generatedButton);
         failureLabel.setId("no-generated-code");
-        failureLabel.setMaxWidth(Double.MAX_VALUE);
+        failureLabel.setWrapText(true);
+        failureLabel.setMaxSize(Double.MAX_VALUE, 42);
         viewModel
                 .generationFailureProperty()
                 .subscribe(reason -> {
@@ -70,6 +71,7 @@ public final class TraceCodePane extends VBox {
         // The headers must not limit the zoom of the window.
         setMinSize(120, 0);
         split.setMinWidth(0);
+        split.setPrefHeight(0);
         generatedButton.selectedProperty().subscribe(_ -> updatePanes());
         viewModel.claimCodeLocationProperty().subscribe(_ -> updatePanes());
         viewModel.generationFailureProperty().subscribe(_ -> updatePanes());
