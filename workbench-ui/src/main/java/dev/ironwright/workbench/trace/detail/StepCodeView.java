@@ -50,6 +50,7 @@ public final class StepCodeView extends VBox {
         getStyleClass().add("code-spot");
         setMinWidth(0);
         bodyPane.setMinSize(0, 0);
+        bodyPane.setAlignment(Pos.TOP_CENTER);
         fileLabel.getStyleClass().add("badge-quiet");
         var heading = Panes.headingLabel(title);
         heading.setMinWidth(USE_PREF_SIZE);
