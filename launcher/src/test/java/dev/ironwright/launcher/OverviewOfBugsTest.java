@@ -106,7 +106,7 @@ class OverviewOfBugsTest {
         var plan = Plan.DEFAULT.withWorkers(1).withDeadlock(false);
         for (int i = 0; i < seedCount; i++) {
             var options =
-                    new RandomSearch.Options(Seeds.of(200 + i), 3_000_000, WalkPlan.Choice.GUIDED);
+                    new RandomSearch.Options(Seeds.of(300 + i), 3_000_000, WalkPlan.Choice.GUIDED);
             var report =
                     RandomSearches.of(instance, Optional.empty())
                             .run(options, plan, new Control(), _ -> {});

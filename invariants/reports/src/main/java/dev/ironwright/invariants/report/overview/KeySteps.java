@@ -8,6 +8,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -33,6 +34,9 @@ final class KeySteps {
     /// The first step that changes each field that the claim reads, other than roles and views.
     private final BitSet firstChanges = new BitSet();
 
+    /// The step that gives each host's claimed fields their final values.
+    private final Map<String, Integer> lastChanges = new HashMap<>();
+
     /// The number of steps that read each step's packets and then store data or read a quorum.
     private final int[] followerCounts;
 
@@ -54,6 +58,9 @@ final class KeySteps {
                 viewsOfData.remove(step.host());
             }
             for (var change : step.changes()) {
+                if (change.isClaimed()) {
+                    lastChanges.put(change.owner(), i);
+                }
                 if (change.isClaimed()
                         && !isRoleOrView(change, i)
                         && changedFields.add(change.path())) {
@@ -82,6 +89,7 @@ final class KeySteps {
                 IntStream.range(0, steps.size())
                         .mapToDouble(i -> score(i) + (i >= loopStart ? 4 : 0))
                         .toArray();
+        steps.getLast().senders().forEach(sender -> scores[sender] += 2);
         selected.set(steps.size() - 1);
         selected.set(Math.min(loopStart, steps.size() - 1));
         while (selected.cardinality() < Math.min(steps.size() / 2, MAX_KEY_STEPS)) {
@@ -111,6 +119,7 @@ final class KeySteps {
         score += step.step().isFault() ? 6 : 0;
         score += step.losses().isEmpty() ? 0 : 6;
         score += firstChanges.get(index) ? 2 : 0;
+        score += lastChanges.containsValue(index) ? 0.5 : 0;
         score += handovers.get(index) ? 2.5 : 0;
         score += readsHandover(index) ? 2 : 0;
         score += crossesViews(index) ? 3 : 0;
