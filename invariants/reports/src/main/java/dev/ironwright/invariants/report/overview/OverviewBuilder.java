@@ -85,11 +85,14 @@ final class OverviewBuilder {
         if (changes.size() > MAX_CHANGES) {
             details.add(detail(details.getLast().owner(), "…", false));
         }
-        if (keySteps.readsHandover(index) || !step.losses().isEmpty()) {
-            details.addAll(describeMessages("read ", step.inputs()));
+        var sources = sourcesOfLoss(index);
+        if (!sources.isEmpty()) {
+            details.addAll(describeInputs("as in ", sources));
+        } else if (keySteps.readsHandover(index) || !step.losses().isEmpty()) {
+            details.addAll(describeInputs("read ", step.inputs()));
         }
         if (step.changes().stream().noneMatch(FieldChange::isRelevant)) {
-            details.addAll(describeMessages("sent ", step.sent()));
+            details.addAll(describeOutputs(step.sent()));
         }
         if (index + 1 == steps.size()
                 && subject.loopStartIndex().equals(OptionalInt.of(steps.size()))) {
@@ -98,12 +101,45 @@ final class OverviewBuilder {
         return List.copyOf(details);
     }
 
-    private static List<Detail> describeMessages(String verb, List<Packet<?>> packets) {
+    /// Returns the packets that contain the list which replaces a lost one. The host may have read
+    /// them in an earlier step of the view, while it collected a quorum.
+    private List<Packet<?>> sourcesOfLoss(int index) {
+        var lists =
+                steps.get(index).losses().stream()
+                        .map(FieldChange::after)
+                        .filter(List.class::isInstance)
+                        .toList();
+        int i = index;
+        while (!lists.isEmpty() && i >= 0 && views.get(i).equals(views.get(index))) {
+            var sources =
+                    steps.get(i).inputs().stream().filter(it -> containsAny(it, lists)).toList();
+            if (!sources.isEmpty()) {
+                return sources;
+            }
+            i = steps.get(i).previous().orElse(-1);
+        }
+        return List.of();
+    }
+
+    private static boolean containsAny(Packet<?> packet, List<Object> values) {
+        return StateField.allOf(packet.message(), _ -> false).values().stream()
+                .anyMatch(it -> values.contains(it.value()));
+    }
+
+    private static List<Detail> describeInputs(String prefix, List<Packet<?>> packets) {
+        return packets.stream()
+                .limit(MAX_MESSAGES)
+                .map(it -> prefix + it.source() + "'s " + ValueText.of(it.message()))
+                .map(it -> detail("", it, false))
+                .toList();
+    }
+
+    private static List<Detail> describeOutputs(List<Packet<?>> packets) {
         return packets.stream()
                 .map(it -> ValueText.of(it.message()))
                 .distinct()
                 .limit(MAX_MESSAGES)
-                .map(it -> detail("", verb + it, false))
+                .map(it -> detail("", "sent " + it, false))
                 .toList();
     }
 
