@@ -24,6 +24,8 @@ public record OverviewTable(
     /// Longer runs of folded steps are divided, so that expanding one stays fast.
     private static final int MAX_FOLD_SIZE = 100;
 
+    private static final int MAX_TITLES = 8;
+
     /// A column's state after a step.
     ///
     /// @param changes the step's changes, if there is no picture
@@ -43,11 +45,11 @@ public record OverviewTable(
             var range =
                     rows.getFirst().number()
                             + (rows.size() > 1 ? "–" + rows.getLast().number() : "");
-            return rows.stream()
-                    .map(Row::title)
-                    .distinct()
-                    .limit(8)
-                    .collect(Collectors.joining(", ", range + "  ", ""));
+            var titles = rows.stream().map(Row::title).limit(MAX_TITLES).toList();
+            return range
+                    + "  "
+                    + String.join(", ", titles)
+                    + (rows.size() > MAX_TITLES ? ", …" : "");
         }
     }
 
@@ -84,12 +86,18 @@ public record OverviewTable(
         return cells;
     }
 
-    /// Returns the details that none of the row's cells lists.
+    /// Returns the details that none of the row's cells lists. A folded step also names its
+    /// group, because only key steps determine the headings.
     public List<Detail> captionOf(Row row) {
         var drawn = pictures.get(row.stateIndex()).keySet();
-        return row.details().stream()
+        var caption = new ArrayList<Detail>();
+        if (!row.isKey() && !row.group().isEmpty()) {
+            caption.add(new Detail("", "in " + row.group(), false));
+        }
+        row.details().stream()
                 .filter(it -> it.owner().isEmpty() || drawn.contains(it.owner()))
-                .toList();
+                .forEach(caption::add);
+        return caption;
     }
 
     /// Returns all rows in order. Folded steps that lead up to a key step share its heading.
