@@ -97,6 +97,7 @@ public final class TraceView extends StackPane {
         bottomSplit = new SplitPane();
         columnsSplit.getItems().add(codePane);
         mainSplit = Panes.verticalSplit(columnsSplit);
+        widthProperty().subscribe(this::restoreCodeWidth);
         getChildren().addAll(mainSplit, placeholder);
         viewModel
                 .displayedTraceProperty()
@@ -174,6 +175,16 @@ public final class TraceView extends StackPane {
         mainSplit.setDividerPositions(0.62);
 
         bottomSplit.setDividerPositions(0.5);
+    }
+
+    /// A narrow page squeezes the code, and a split pane keeps those proportions when it widens.
+    private void restoreCodeWidth(Number oldWidth, Number newWidth) {
+        if (dividersPositioned
+                && getScene() != null
+                && newWidth.doubleValue() > oldWidth.doubleValue()
+                && columnsSplit.getDividerPositions()[1] > 0.65) {
+            Panes.runAfterLayout(this, this::positionDividers);
+        }
     }
 
     /// Moves the focus to the step search field.
