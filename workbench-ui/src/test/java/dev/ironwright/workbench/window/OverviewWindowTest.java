@@ -33,6 +33,12 @@ class OverviewWindowTest {
                     "! log [c] → []",
                     Fx.call(() -> ((Text) window.node(".overview-loss")).getText().strip()));
 
+            var source = "as in replica2's DoViewChange[view=3, log=[], lastNormal=1";
+            assertTrue(
+                    Fx.call(() ->
+                            window.all(".overview-detail").stream()
+                                    .anyMatch(it -> ((Text) it).getText().contains(source))));
+
             window.click("#overview-step-12");
             assertEquals(
                     11, Fx.call(() -> window.model().trace().selectedStateIndexProperty().get()));
@@ -52,6 +58,29 @@ class OverviewWindowTest {
             window.click("#show-picture");
             window.until("the picture", () -> window.shows(".picture-text"));
             window.screenshot("87-overview-picture");
+        }
+    }
+
+    @Test
+    void publishedBugLeadsFromItsLastNoteToTheOverview() {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            window.click("#example-vr-state-transfer-lost-operation");
+            window.until("the scenario", () -> window.shows("#next-slide"));
+            while (Fx.call(() -> window.shows("#next-slide"))) {
+                PartitionWindowTest.click(window, "#next-slide");
+            }
+            window.screenshot("87-last-note");
+            window.press(KeyCode.CONTROL, KeyCode.F5);
+            window.until("the overview", () -> window.shows(".trace #overview-step-14"));
+
+            window.press(KeyCode.CONTROL, KeyCode.L);
+            window.until("the library", () -> window.shows(".library"));
+            window.click("#page-explore");
+            window.until("no library", () -> !window.shows(".library"));
+            window.click("#page-trace");
+            window.until(
+                    "wide code",
+                    () -> window.node("#step-code").getLayoutBounds().getWidth() > 450);
         }
     }
 
