@@ -77,6 +77,7 @@ class CourseWindowTest {
             window.until("the step", () -> window.shows("#step-code .code-area"));
             window.until("the claim", () -> window.shows("#claim-code .code-area"));
             LaptopScreen.capture(window, "lab-counterexample");
+            window.click("#show-sequence");
             LaptopScreen.assertShowsSteps(window, 8);
             assertEquals("my paxos", Fx.call(() -> window.model().modelTitle().get()));
             window.click("#banner-source");
