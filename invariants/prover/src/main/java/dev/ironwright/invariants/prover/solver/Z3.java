@@ -28,12 +28,24 @@ import java.util.function.Function;
 /// Runs Z3 on SMT-LIB text. The native library is loaded when this class is first used.
 final class Z3 {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final int STRUCTURAL_CASE_SPLIT = 3;
 
     /// The settings of one query.
     ///
     /// @param resourceLimit the limit on Z3's count of its own work
     /// @param buildsModels whether quantifiers are also instantiated from candidate models
-    record Options(int resourceLimit, int seed, boolean buildsModels) {
+    /// @param splitsInOrder whether case splits follow the structure of the formulas
+    /// @param maxDepth the depth up to which triggers are matched, or 0 for Z3's default
+    record Options(
+            int resourceLimit,
+            int seed,
+            boolean buildsModels,
+            boolean splitsInOrder,
+            int maxDepth) {
+        Options(int resourceLimit, int seed, boolean buildsModels) {
+            this(resourceLimit, seed, buildsModels, false, 0);
+        }
+
         Options(int resourceLimit) {
             this(resourceLimit, 0, true);
         }
@@ -145,6 +157,14 @@ final class Z3 {
             parameters.add("rlimit", options.resourceLimit);
             parameters.add("random_seed", options.seed);
             parameters.add("mbqi", options.buildsModels);
+            if (options.splitsInOrder) {
+                parameters.add("auto_config", false);
+                parameters.add("case_split", STRUCTURAL_CASE_SPLIT);
+            }
+            if (options.maxDepth > 0) {
+                parameters.add("qi.eager_threshold", (double) options.maxDepth);
+                parameters.add("qi.lazy_threshold", (double) options.maxDepth);
+            }
             // By default, Z3 replaces the JVM's SIGINT handler during a check.
             parameters.add("ctrl_c", false);
             solver.setParameters(parameters);

@@ -1,0 +1,79 @@
+package dev.ironwright.invariants.prover.logic;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.invariants.prover.logic.Aggregates.Member;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/// Evaluates the axioms about quorums on all pairs of sets, for roles of up to five hosts. The sets
+/// may also contain one host outside the role.
+class QuorumAxiomsTest {
+    private static final int MAX_HOSTS = 5;
+
+    private static Member hostsWhere(int limit, UnaryOperator<Term> condition, int sizeError) {
+        var index = Term.freshVariable(false);
+        var body =
+                Terms.exists(
+                        List.of(index),
+                        Terms.below(index, Term.number(limit)),
+                        Terms.and(
+                                condition.apply(index),
+                                Terms.yieldTuple(List.of(Terms.ZERO, index))));
+        return new Member(List.of(), body, Terms.plus(Terms.size(body), Term.number(sizeError)));
+    }
+
+    private static UnaryOperator<Term> isIn(String set) {
+        return host -> Term.function(set, true, List.of(host));
+    }
+
+    private static Interpretation sets(long a, long b) {
+        return new Interpretation(
+                new Aggregates(),
+                Map.of(),
+                (name, host) -> ((name.equals("a") ? a : b) >> host.getFirst()) & 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void axiomsAreTrue(int extraHosts) {
+        for (int hosts = 0; hosts <= MAX_HOSTS; hosts++) {
+            var axioms = new QuorumAxioms(hostsWhere(hosts, _ -> Terms.TRUE, 0), extraHosts);
+            var first = hostsWhere(hosts + 1, isIn("a"), 0);
+            var second = hostsWhere(hosts + 1, isIn("b"), 0);
+            var both =
+                    Terms.and(axioms.inclusion(first, second), axioms.intersection(first, second));
+            for (int a = 0; a < 2 << hosts; a++) {
+                for (int b = 0; b < 2 << hosts; b++) {
+                    assertTrue(sets(a, b).satisfies(both), hosts + " hosts: " + a + ", " + b);
+                }
+            }
+        }
+    }
+
+    /// The variants that are off by one fail exactly where the axioms count all remaining hosts.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void strongerVariantsAreFalse(int extraHosts) {
+        var axioms = new QuorumAxioms(hostsWhere(MAX_HOSTS, _ -> Terms.TRUE, 0), extraHosts);
+        var overcounted = hostsWhere(MAX_HOSTS, isIn("a"), 1);
+        var second = hostsWhere(MAX_HOSTS, isIn("b"), 0);
+        var inclusion = axioms.inclusion(overcounted, second);
+        var intersection = axioms.intersection(overcounted, second);
+        for (int a = 0; a < 1 << MAX_HOSTS; a++) {
+            for (int b = 0; b < 1 << MAX_HOSTS; b++) {
+                boolean almostEqual = (a & ~b) == 0 && Integer.bitCount(b & ~a) <= extraHosts;
+                boolean almostCover =
+                        (a & b) == 0 && MAX_HOSTS - Integer.bitCount(a | b) <= extraHosts;
+                assertEquals(!almostEqual, sets(a, b).satisfies(inclusion), a + ", " + b);
+                assertEquals(!almostCover, sets(a, b).satisfies(intersection), a + ", " + b);
+            }
+        }
+    }
+}
