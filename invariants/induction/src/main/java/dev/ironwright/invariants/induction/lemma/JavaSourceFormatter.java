@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 /// @param isImported tests whether that class's file imports a type of the modelling API
 public record JavaSourceFormatter(Class<?> protocolClass, Predicate<Class<?>> isImported) {
 
-    String apiTypeName(Class<?> type) {
+    public String apiTypeName(Class<?> type) {
         return isImported.test(type) ? type.getSimpleName() : type.getName();
     }
 
-    String typeName(Class<?> type) {
+    public String typeName(Class<?> type) {
         if (type.getPackageName().equals(Protocol.class.getPackageName())
                 && type.getEnclosingClass() == null) {
             return apiTypeName(type);
@@ -38,7 +38,7 @@ public record JavaSourceFormatter(Class<?> protocolClass, Predicate<Class<?>> is
     }
 
     /// Returns whether code inside the protocol's class may call a method.
-    boolean canCall(Method method) {
+    public boolean canCall(Method method) {
         var declaringClass = method.getDeclaringClass();
         return declaringClass.getNestHost() == protocolClass.getNestHost()
                 || canAccess(declaringClass, method.getModifiers())
@@ -51,7 +51,7 @@ public record JavaSourceFormatter(Class<?> protocolClass, Predicate<Class<?>> is
                         && declaringClass.getPackageName().equals(protocolClass.getPackageName());
     }
 
-    String formatConstant(Object value) {
+    public String formatConstant(Object value) {
         return switch (value) {
             case String text ->
                     text.chars()

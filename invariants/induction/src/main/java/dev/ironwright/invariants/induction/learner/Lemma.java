@@ -1,0 +1,49 @@
+package dev.ironwright.invariants.induction.learner;
+
+import dev.ironwright.invariants.induction.learner.Condition.Atom;
+import dev.ironwright.protocols.Values;
+
+import java.util.List;
+import java.util.Optional;
+
+/// States that no values of the variables satisfy all of the conditions.
+///
+/// @param variables the components and then the elements, in the order of their slots
+public record Lemma(List<Variable> variables, List<Condition> conditions, int cost) {
+    /// Returns the condition that a state violates the lemma.
+    public Condition violation() {
+        return Condition.exists(variables, Condition.all(conditions));
+    }
+
+    /// Returns one lemma for both, if they differ only in a constant with which they compare.
+    public Optional<Lemma> mergedWith(Lemma other) {
+        var common = Values.filter(conditions, other.conditions::contains);
+        if (!variables.equals(other.variables)
+                || conditions.size() != common.size() + 1
+                || other.conditions.size() != conditions.size()) {
+            return Optional.empty();
+        }
+        var either =
+                Condition.any(
+                        Values.filter(
+                                Values.concat(conditions, other.conditions),
+                                it -> !common.contains(it)));
+        var atoms = either.find(Atom.class);
+        boolean differInConstant =
+                either.isLocal()
+                        && atoms.stream()
+                                .allMatch(it ->
+                                        it.left().equals(atoms.getFirst().left())
+                                                && (it.right().is(Operation.CONSTANT)
+                                                        || it.predicate()
+                                                                .is(Operation.IS_INSTANCE)));
+        return differInConstant
+                ? Optional.of(new Lemma(variables, Values.append(common, either), cost))
+                : Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+        return new LemmaComment(Implication.of(this)).sentence();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.ironwright.invariants.induction.learner;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+
+/// The members of each sort in one state. It shares the unchanged arrays with its predecessor.
+public final class State {
+    final DatumTable table;
+    private final Datum bounds;
+    private final Datum[][] members;
+    private final @Nullable State predecessor;
+
+    /// Creates a state, which takes ownership of the arrays.
+    ///
+    /// @param members by the index of their sort; hosts are in the order of their indices
+    public State(DatumTable table, Datum bounds, Datum[][] members, @Nullable State predecessor) {
+        this.table = table;
+        this.bounds = bounds;
+        this.members = members;
+        this.predecessor = predecessor;
+    }
+
+    public Datum bounds() {
+        return bounds;
+    }
+
+    /// Returns an array that must not be modified.
+    public Datum[] membersOf(Sort sort) {
+        return members[sort.index()];
+    }
+
+    /// Returns a shallow copy of the members, from which a successor can be built.
+    public Datum[][] copyMembers() {
+        return members.clone();
+    }
+
+    /// Returns the state after a step, which is this state if no array has been replaced.
+    public State then(Datum[][] next) {
+        return Arrays.equals(members, next) ? this : new State(table, bounds, next, this);
+    }
+
+    /// Returns the state so many steps earlier, or else the first of its execution.
+    public State earlier(int steps) {
+        return steps == 0 || predecessor == null ? this : predecessor.earlier(steps - 1);
+    }
+
+    Datum[] previousMembersOf(Sort sort) {
+        return predecessor == null ? Datum.NONE : predecessor.membersOf(sort);
+    }
+
+    boolean hasChanged(Sort sort) {
+        return membersOf(sort) != previousMembersOf(sort);
+    }
+
+    @Override
+    public String toString() {
+        return bounds + " " + Arrays.deepToString(members);
+    }
+}
