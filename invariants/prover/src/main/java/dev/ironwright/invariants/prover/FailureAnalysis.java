@@ -73,6 +73,10 @@ final class FailureAnalysis {
         return List.copyOf(suspectSizes);
     }
 
+    void suspect(ModelSizes.SizedInstance size) {
+        suspectSizes.add(size);
+    }
+
     void add(Obligations.Failure failure) {
         failures.add(
                 new ProofFindings.Failure(

@@ -51,10 +51,39 @@ public final class Prover {
             ProofRequest request,
             Control control,
             Consumer<String> progressListener) {
-        var budget =
-                new TimeBudget(
-                        InductionLimits.DEFAULT.withTotalTimeLimit(request.timeLimit()), control);
-        var run = new ProofRun(loadedModel, request, budget, progressListener);
+        var budget = budgetOf(request, control);
+        return execute(
+                new ProofRun(
+                        loadedModel, request, budget, progressListener, new ProofRun.Mode.Plain()),
+                budget);
+    }
+
+    /// Like [#prove], but searches for lemmas if an obligation of a safety claim stays open.
+    @CheckReturnValue
+    public static LemmaProof proveWithSearch(
+            Loaded loadedModel,
+            ProofRequest request,
+            LemmaCompiler compiler,
+            Control control,
+            Consumer<String> progressListener) {
+        var budget = budgetOf(request, control);
+        var lemmas = new LemmaProofRun(loadedModel, request, compiler, budget, progressListener);
+        ProofRun.Mode mode =
+                request.strategy().assumesLemmas()
+                        ? new ProofRun.Mode.Plain()
+                        : new ProofRun.Mode.Searching(lemmas);
+        return lemmas.result(
+                execute(
+                        new ProofRun(loadedModel, request, budget, progressListener, mode),
+                        budget));
+    }
+
+    private static TimeBudget budgetOf(ProofRequest request, Control control) {
+        return new TimeBudget(
+                InductionLimits.DEFAULT.withTotalTimeLimit(request.timeLimit()), control);
+    }
+
+    private static ProofReport execute(ProofRun run, TimeBudget budget) {
         var wording = Wording.current().bindings();
         var task = new FutureTask<ProofOutcome>(() -> wording.call(run::run));
         Thread.ofPlatform().daemon().name("prover").stackSize(STACK_BYTES).start(task);

@@ -21,6 +21,7 @@ record SafetyRun(
         ProofSearch search,
         FailureAnalysis analysis,
         CounterexampleSearch counterexamples) {
+    private static final int MAX_FAILURES_OF_CANDIDATE = 3;
 
     /// Returns a search with the guesses and lemmas that hold in the samples.
     ///
@@ -31,11 +32,7 @@ record SafetyRun(
             Obligations obligations,
             Map<String, String> omittedClaims) {
         boolean isPlanned = translated.plans().cover(translated.selection().allRequiredClaims());
-        List<List<GuessedInvariant>> candidates =
-                translated.plans().allowsGuesses()
-                        ? InvariantCandidates.of(translated.model().system(), !isPlanned)
-                        : List.of();
-        var guessGroups = Values.map(candidates, samples::plausible);
+        var guessGroups = guessesFor(translated, samples, !isPlanned);
         var requiredClaims =
                 Set.copyOf(
                         Values.filter(
@@ -57,10 +54,36 @@ record SafetyRun(
                 obligations, claims, requiredClaims, guessGroups, translated.plans());
     }
 
+    /// Returns the groups of alternative guesses that hold in the samples.
+    static List<List<GuessedInvariant>> guessesFor(
+            TranslatedModel translated, Samples samples, boolean guessesUpperEnds) {
+        return translated.plans().allowsGuesses()
+                ? Values.map(
+                        InvariantCandidates.of(translated.model().system(), guessesUpperEnds),
+                        samples::plausible)
+                : List.of();
+    }
+
+    /// Returns true if all obligations hold. Otherwise it lists a few, without explanations.
+    boolean solveCandidate() {
+        return search.run(failure -> {
+            analysis.add(failure);
+            return analysis.failures().size() < MAX_FAILURES_OF_CANDIDATE;
+        });
+    }
+
     /// Returns true if all obligations hold. With a finder, it seeks a counterexample to each other.
-    boolean solve(Obligations obligations, Optional<ModelFinder> finder) {
+    ///
+    /// @param takesOver receives the first open obligation, and returns true to end this run
+    boolean solve(
+            Obligations obligations,
+            Optional<ModelFinder> finder,
+            Predicate<OpenObligation> takesOver) {
         Predicate<Obligations.Failure> onFailure =
                 failure -> {
+                    if (analysis.failures().isEmpty() && takesOver.test(failure.obligation())) {
+                        return false;
+                    }
                     var reader =
                             new CounterexampleReader(
                                     translated.model(),

@@ -169,7 +169,7 @@ public final class NumberMethods {
 
     /// For a variable divisor, the result is linear within one turn of a ring. Beyond that, only
     /// its range is known.
-    private static Term floorMod(Term dividend, Term divisor) {
+    public static Term floorMod(Term dividend, Term divisor) {
         Failures.failIf(Terms.equal(divisor, Terms.ZERO));
         if (divisor.isNumber() && divisor.value() > 0) {
             return Terms.floorMod(dividend, divisor.value());

@@ -15,8 +15,13 @@ import java.util.function.Function;
 ///
 /// @param path the path of the values that it is about
 /// @param role the role of the host ids at that path, if that is what it states
+/// @param mayNeedLemmas whether its proof may use the lemmas that keep actions from throwing
 public record GuessedInvariant(
-        String name, String path, Optional<Role> role, Function<SymbolicState, Term> condition)
+        String name,
+        String path,
+        Optional<Role> role,
+        Function<SymbolicState, Term> condition,
+        boolean mayNeedLemmas)
         implements Property {
 
     @Override

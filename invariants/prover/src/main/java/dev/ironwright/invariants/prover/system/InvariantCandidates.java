@@ -36,6 +36,8 @@ public final class InvariantCandidates {
     private static final Set<Class<?>> INTEGER_CLASSES =
             Set.of(int.class, long.class, Integer.class, Long.class);
     private static final List<Integer> LOWER_ENDS = List.of(1, 0, -1);
+    private static final String ONE_COPY = "has one copy";
+    private static final String INITIAL_KEYS = "has its initial keys";
 
     private final TransitionSystem system;
     private final List<List<GuessedInvariant>> candidateGroups = new ArrayList<>();
@@ -117,7 +119,7 @@ public final class InvariantCandidates {
         if (system.layout().network().consumes()) {
             add(
                     path,
-                    "has one copy",
+                    ONE_COPY,
                     state ->
                             packets.apply(state)
                                     .allMatch(packet ->
@@ -129,7 +131,7 @@ public final class InvariantCandidates {
             if (!role.size().equals(Terms.ONE)) {
                 add(
                         path,
-                        "goes to the next " + role.stateClass().getSimpleName(),
+                        routeOnRing(role),
                         state ->
                                 packets.apply(state)
                                         .allMatch(packet ->
@@ -237,7 +239,7 @@ public final class InvariantCandidates {
         if (!Failures.ignored(initialKeys::isEmpty).isTrue()) {
             add(
                     path,
-                    "has its initial keys",
+                    INITIAL_KEYS,
                     state -> keySets.apply(state).allMatch(keys -> Equality.of(keys, initialKeys)));
         }
     }
@@ -318,7 +320,8 @@ public final class InvariantCandidates {
                                     + role.stateClass().getSimpleName(),
                             path,
                             Optional.of(role),
-                            state -> hostIds.apply(state).allMatch(role.hosts()::contains)));
+                            state -> hostIds.apply(state).allMatch(role.hosts()::contains),
+                            false));
         }
         if (layout.roles().size() > 1) {
             alternatives.add(
@@ -326,7 +329,8 @@ public final class InvariantCandidates {
                             UnknownValues.readable(path) + " is a host",
                             path,
                             Optional.empty(),
-                            state -> hostIds.apply(state).allMatch(layout.hosts()::contains)));
+                            state -> hostIds.apply(state).allMatch(layout.hosts()::contains),
+                            false));
         }
         candidateGroups.add(alternatives);
     }
@@ -341,7 +345,13 @@ public final class InvariantCandidates {
                 UnknownValues.readable(path) + " " + predicateText,
                 path,
                 Optional.empty(),
-                condition);
+                condition,
+                predicateText.equals(ONE_COPY) || predicateText.equals(INITIAL_KEYS));
+    }
+
+    /// Returns the end of the name of a guess that packets travel along a role's ring.
+    public static String routeOnRing(Role role) {
+        return "goes to the next " + role.stateClass().getSimpleName();
     }
 
     private static Function<SymbolicState, SymbolicCollection> fieldOf(

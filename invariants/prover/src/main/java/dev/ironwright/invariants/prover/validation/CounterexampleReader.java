@@ -201,7 +201,10 @@ public record CounterexampleReader(
         }
     }
 
-    private GlobalState stateOf(Interpretation solution) {
+    /// Returns the state of a model.
+    ///
+    /// @throws IllegalArgumentException if a constructor rejects one of its values
+    public GlobalState stateOf(Interpretation solution) {
         var decoder = new ValueDecoder(solution);
         var hosts = new ArrayList<At<?>>();
         for (var role : model.system().layout().roles()) {

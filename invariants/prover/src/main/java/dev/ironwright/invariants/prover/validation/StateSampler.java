@@ -197,15 +197,17 @@ final class StateSampler {
     ///
     /// @throws IllegalArgumentException if the state does not belong to the instance
     GlobalState normalize(GlobalState state) {
+        return codec.decode(codec.encode(completed(state)));
+    }
+
+    GlobalState completed(GlobalState state) {
         var initial = initialStates.getFirst();
-        var completed =
-                new GlobalState(
-                        state.hosts(),
-                        state.network(),
-                        state.shared().or(initial::shared),
-                        state.ghost().or(initial::ghost),
-                        initial.environment());
-        return codec.decode(codec.encode(completed));
+        return new GlobalState(
+                state.hosts(),
+                state.network(),
+                state.shared().or(initial::shared),
+                state.ghost().or(initial::ghost),
+                initial.environment());
     }
 
     private Instance withClaims(List<ClaimType> claims) {

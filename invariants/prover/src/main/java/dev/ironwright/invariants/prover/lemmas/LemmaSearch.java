@@ -1,0 +1,408 @@
+package dev.ironwright.invariants.prover.lemmas;
+
+import dev.ironwright.invariants.induction.learner.HelperMethod;
+import dev.ironwright.invariants.induction.learner.Learner;
+import dev.ironwright.invariants.induction.learner.Lemma;
+import dev.ironwright.invariants.induction.learner.State;
+import dev.ironwright.invariants.induction.learner.Vocabulary;
+import dev.ironwright.invariants.prover.OpenObligation;
+import dev.ironwright.invariants.prover.ProofFindings;
+import dev.ironwright.invariants.prover.lemmas.ProofGraph.Node;
+import dev.ironwright.invariants.prover.lemmas.ProofGraph.Obligation;
+import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.solver.Answer;
+import dev.ironwright.invariants.prover.system.Property;
+import dev.ironwright.invariants.prover.validation.CounterexampleReader;
+import dev.ironwright.invariants.prover.validation.ModelSizes.SizedInstance;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Component;
+import dev.ironwright.protocols.model.MistakeException;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/// Grows a graph of lemmas backwards from the claims, until no obligation has a small
+/// counterexample. Nothing here is trusted: the result is source code, which the prover checks.
+public final class LemmaSearch {
+    private static final int MAX_FORMULA_SIZE = 300_000;
+    private static final int WALKS_PER_FALSE_LEMMA = 150;
+
+    /// Makes a lemma that the proof does not need yet a worse premise than any that it does.
+    private static final int NOVELTY_BURDEN = 100;
+
+    private final LemmaProblem problem;
+    private final Consumer<String> progressListener;
+    private final ProofGraph graph;
+    private final LemmaSampler sampler;
+    private final List<Scope> scopes;
+    private final Set<Term> symmetricSizes;
+    private final Learner learner;
+    private final CounterexampleReader reader;
+    private final Set<Node> triedImplications = new HashSet<>();
+    private Optional<ProofFindings.Failure> obstacle = Optional.empty();
+    private int counterexampleCount;
+
+    /// Samples the model. Like the other methods, it may throw a [SearchFailedException].
+    ///
+    /// @param onViolation receives the bounds at which a random execution violates a claim
+    public LemmaSearch(
+            LemmaProblem problem,
+            Consumer<String> progressListener,
+            Consumer<SizedInstance> onViolation) {
+        this.problem = problem;
+        this.progressListener = progressListener;
+        progressListener.accept("searching for lemmas: sampling states");
+        T.mark("start");
+        graph = new ProofGraph(problem);
+        var formulas = graph.modelFormulas();
+        if (formulas.stream().mapToLong(Term::size).sum() > MAX_FORMULA_SIZE) {
+            throw new SearchFailedException("the model is too large for the search");
+        }
+        sampler = new LemmaSampler(problem, onViolation);
+        scopes = sampler.scopes();
+        var system = problem.system();
+        var vocabulary =
+                new Vocabulary(
+                        system.model(),
+                        problem.formatter(),
+                        sampler.table().sorts(),
+                        sampler.walks().samples());
+        var analysis =
+                new CodeAnalysis(system.layout().roles(), vocabulary, scopes.getFirst(), formulas);
+        symmetricSizes = analysis.symmetricSizes();
+        var hints =
+                analysis.hints(
+                        sampler.table(),
+                        sampler.walks().steps(),
+                        sampler.initialStates(),
+                        problem.guesses().stream().flatMap(List::stream).toList());
+        for (var known : problem.claims()) {
+            for (var component : known.claim().type().components()) {
+                if (component instanceof Component.AllPackets(var type)
+                        && known.claim().countsElements()) {
+                    hints.countedMessages()
+                            .addAll(
+                                    Values.filter(
+                                            sampler.table().sorts(), it -> it.type() == type));
+                }
+            }
+        }
+        learner = new Learner(vocabulary, hints, sampler::sampleNear);
+        reader =
+                new CounterexampleReader(
+                        problem.model(), problem.sizes(), graph.state(), List.of(), Set.of());
+        T.mark("sampled");
+    }
+
+    /// Returns a step that breaks a claim from a state that no lemma excludes, once one is known.
+    public Optional<ProofFindings.Failure> obstacle() {
+        return obstacle;
+    }
+
+    /// Returns lemmas with which no obligation has a small counterexample.
+    public ProofSource complete() {
+        settleGuesses();
+        close(1);
+        T.mark("closed");
+        preferImplications();
+        prune(1);
+        close(scopes.size());
+        T.mark("closed all, " + counterexampleCount + " cex " + sampler.walks().samples().size());
+        prune(scopes.size());
+        T.mark("pruned");
+        return new ProofSource(problem, graph.goals());
+    }
+
+    /// After a failure, works on the obligations that have not been abandoned.
+    public void completeTheRest() {
+        graph.goals()
+                .forEach(goal ->
+                        goal.obligations.forEach(
+                                it -> it.isAbandoned = it.passedCount < scopes.size()));
+        close(scopes.size());
+    }
+
+    /// Returns the lemmas that rest on no open obligation.
+    public ProofSource settledLemmas() {
+        Predicate<Node> isSettled =
+                node ->
+                        ProofGraph.obligationsOf(ProofGraph.withPremises(List.of(node), _ -> true))
+                                .allMatch(it -> it.passedCount == scopes.size() && !it.isAbandoned);
+        var roots =
+                Values.filter(
+                        graph.needed(),
+                        it ->
+                                (it.lemma.isPresent() || it.property.isEmpty())
+                                        && isSettled.test(it));
+        return new ProofSource(problem, roots);
+    }
+
+    ProofGraph graph() {
+        return graph;
+    }
+
+    private PremiseSearch searchIn(Scope scope, Obligation obligation) {
+        return new PremiseSearch(obligation, scope, problem.model().assumptions(), symmetricSizes);
+    }
+
+    /// Withdraws the guesses that the prover would drop, before anything rests on them.
+    private void settleGuesses() {
+        while (true) {
+            var next =
+                    nextOpen(
+                            Values.filter(graph.candidates(), it -> !it.mayUseLemmas()),
+                            scopes.size());
+            if (next.isEmpty()) {
+                return;
+            }
+            next.get().passedCount = Math.max(1, next.get().passedCount);
+            advance(next.get(), graph.candidates());
+        }
+    }
+
+    private static Optional<Obligation> nextOpen(List<Node> nodes, int scopeCount) {
+        return ProofGraph.obligationsOf(nodes)
+                .filter(it -> it.passedCount < scopeCount && !it.isAbandoned)
+                .min(Comparator.comparingInt(it -> it.passedCount));
+    }
+
+    private void close(int scopeCount) {
+        while (true) {
+            var needed = graph.needed();
+            var next = nextOpen(needed, scopeCount);
+            if (next.isEmpty()) {
+                return;
+            }
+            var candidates = new ArrayList<>(graph.candidates());
+            candidates.sort(
+                    Comparator.comparingInt(it ->
+                            it.burden
+                                    + (it.lemma.isEmpty() || needed.contains(it)
+                                            ? 0
+                                            : NOVELTY_BURDEN)));
+            advance(next.get(), candidates);
+        }
+    }
+
+    private void advance(Obligation obligation, List<Node> candidates) {
+        var search = searchIn(scopes.get(obligation.passedCount), obligation);
+        var premises =
+                search.find(
+                        obligation.premises,
+                        candidates,
+                        Optional.of(it -> learnFrom(obligation, it)));
+        if (premises.isPresent()
+                && !T.t("retest", () -> withdrawFalse(premises.get(), learner::holdsInAllStates))) {
+            obligation.premises = premises.get();
+            obligation.passedCount++;
+        }
+    }
+
+    /// Z3 compares quorums more easily in one state than across a step.
+    private void preferImplications() {
+        for (var goal :
+                Values.filter(
+                        graph.goals(),
+                        it ->
+                                graph.candidates().contains(it)
+                                        && it.declaredPremises.isEmpty()
+                                        && !it.isImplied())) {
+            boolean impliesAnother =
+                    graph.candidates().stream()
+                            .anyMatch(it -> it.isImplied() && it.premises().contains(goal));
+            if (!impliesAnother
+                    && triedImplications.add(goal)
+                    && goal.premises().stream().anyMatch(Node::counts)) {
+                var implication = goal.implication();
+                searchIn(scopes.getFirst(), implication)
+                        .among(List.of(), neededCandidates())
+                        .ifPresent(premises -> {
+                            implication.premises = premises;
+                            implication.passedCount = 1;
+                            goal.useOnly(implication);
+                        });
+            }
+        }
+    }
+
+    /// Returns the candidates on which the goals rest, and the settled guesses, best first.
+    List<Node> neededCandidates() {
+        var needed = graph.needed();
+        return graph.candidates().stream()
+                .filter(it -> needed.contains(it) || !it.mayUseLemmas())
+                .sorted(Comparator.comparingInt(it -> it.burden))
+                .toList();
+    }
+
+    /// Drops each lemma that the other needed ones can replace.
+    private void prune(int scopeCount) {
+        progressListener.accept("searching for lemmas: removing redundant ones");
+        for (var lemma : Values.filter(neededCandidates(), it -> it.lemma.isPresent()).reversed()) {
+            var users =
+                    ProofGraph.obligationsOf(graph.needed())
+                            .filter(it -> it.premises.contains(lemma))
+                            .toList();
+            if (users.stream().noneMatch(it -> it.isRepaired)) {
+                replacementsFor(lemma, users, scopeCount)
+                        .forEach((obligation, premises) -> obligation.premises = premises);
+            }
+        }
+    }
+
+    /// Returns other premises for all of the obligations, or for none.
+    Map<Obligation, List<Node>> replacementsFor(
+            Node lemma, List<Obligation> users, int scopeCount) {
+        var others = Values.filter(neededCandidates(), it -> !it.equals(lemma));
+        var replacements = new LinkedHashMap<Obligation, List<Node>>();
+        users.forEach(
+                user -> replacements.put(user, Values.filter(user.premises, others::contains)));
+        int count =
+                Math.max(scopeCount, users.stream().mapToInt(it -> it.passedCount).max().orElse(0));
+        for (var scope : scopes.subList(0, count)) {
+            for (var entry : replacements.entrySet()) {
+                var premises = searchIn(scope, entry.getKey()).among(entry.getValue(), others);
+                if (premises.isEmpty()) {
+                    return Map.of();
+                }
+                entry.setValue(premises.get());
+            }
+        }
+        return replacements;
+    }
+
+    /// Withdraws the lemmas that fail a test, and returns true if there are any.
+    private boolean withdrawFalse(List<Node> nodes, Predicate<Lemma> test) {
+        var refuted = Values.filter(nodes, it -> it.lemma.filter(test.negate()).isPresent());
+        refuted.forEach(graph::withdraw);
+        // A false lemma shows that this model needs more samples.
+        sampler.sampleMore(refuted.isEmpty() ? 0 : WALKS_PER_FALSE_LEMMA);
+        return !refuted.isEmpty();
+    }
+
+    /// Samples the bounds of a counterexample, and returns true if that refutes a lemma.
+    boolean sampleBoundsOf(Interpretation solution) {
+        reader.sizeOf(solution)
+                .ifPresent(size ->
+                        IntStream.range(0, WALKS_PER_FALSE_LEMMA / 5)
+                                .forEach(_ -> sampler.sample(size)));
+        return withdrawFalse(graph.needed(), learner::holdsInAllStates);
+    }
+
+    /// Returns a new lemma that excludes a counterexample, or else gives up the obligation.
+    Optional<Node> learnFrom(Obligation obligation, Interpretation solution) {
+        var node = obligation.node;
+        var size = node.mayUseLemmas() ? reader.sizeOf(solution) : Optional.<SizedInstance>empty();
+        var state =
+                size.filter(_ -> !obligation.isInitiation()).flatMap(it -> decode(it, solution));
+        var lemma = state.flatMap(this::exclude);
+        if (lemma.isPresent()) {
+            T.log(() ->
+                    "  + "
+                            + lemma.get().lemma.get().cost()
+                            + " "
+                            + lemma.get()
+                            + "  <- "
+                            + obligation.step
+                            + "/"
+                            + node.lemma.map(Lemma::cost).orElse(0)
+                            + "@"
+                            + obligation.passedCount);
+            return lemma;
+        }
+        T.log(() ->
+                "  ! "
+                        + obligation.step
+                        + "@"
+                        + obligation.passedCount
+                        + " / "
+                        + node
+                        + "\n      "
+                        + state);
+        if (graph.goals().contains(node) && !isImpliedBySearch(node)) {
+            var open =
+                    new OpenObligation(
+                            node.property.map(Property::name),
+                            Optional.of(obligation.step).filter(_ -> !obligation.isInitiation()));
+            var counterexample =
+                    state.flatMap(_ ->
+                            reader.replay(
+                                    solution,
+                                    size.orElseThrow(),
+                                    obligation.step,
+                                    open.claimName()));
+            obstacle = Optional.of(new ProofFindings.Failure(open, Answer.SAT, counterexample));
+            throw new SearchFailedException(
+                    "no lemma of the supported forms shows that " + open.description());
+        }
+        if (size.isPresent() && !node.isImplied()) {
+            assumeReachable(
+                    state.orElseGet(() -> sampler.walks().steps().initialState(size.get())));
+        }
+        giveUp(node);
+        return Optional.empty();
+    }
+
+    private Optional<State> decode(SizedInstance size, Interpretation solution) {
+        try {
+            return Optional.of(sampler.table().encode(size, reader.stateOf(solution)));
+        } catch (IllegalArgumentException | MistakeException _) {
+            return Optional.empty(); // A constructor rejects one of its values.
+        }
+    }
+
+    private Optional<Node> exclude(State state) {
+        long count = graph.needed().stream().filter(it -> it.lemma.isPresent()).count();
+        progressListener.accept(
+                "searching for lemmas: %s in use, counterexample %s"
+                        .formatted(count, ++counterexampleCount));
+        while (true) {
+            var lemma = T.t("learn", () -> learner.exclude(state));
+            try {
+                // An opaque method can have another result in the solver's state than in Java.
+                if (lemma.isEmpty()
+                        || graph.candidates().stream().noneMatch(it -> it.lemma.equals(lemma))) {
+                    return lemma.map(it -> graph.add(new LemmaFormula(it, problem.system())));
+                }
+                T.log(() -> " ## DISAGREE " + lemma + state);
+            } catch (UnsupportedConstructException _) {
+                lemma.orElseThrow().violation().helperMethods().forEach(HelperMethod::reject);
+            }
+            learner.forbid(lemma.orElseThrow());
+        }
+    }
+
+    /// Every inductive invariant of the supported forms admits this state, and its successors.
+    private void assumeReachable(State state) {
+        learner.assumeReachable(state);
+        for (var successor : sampler.walks().successorsOf(state)) {
+            learner.assumeReachable(successor);
+            IntStream.range(0, 5).forEach(_ -> sampler.walks().walk(successor, 15));
+        }
+        withdrawFalse(graph.candidates(), learner::holdsInRareStates);
+    }
+
+    static boolean isImpliedBySearch(Node node) {
+        return node.isImplied() && node.declaredPremises.isEmpty();
+    }
+
+    /// Tries induction instead of an implication, or else withdraws a candidate for good.
+    void giveUp(Node node) {
+        if (isImpliedBySearch(node)) {
+            node.useInduction();
+        } else if (graph.candidates().contains(node)) {
+            node.lemma.ifPresent(learner::forbid);
+            graph.withdraw(node);
+        }
+    }
+}

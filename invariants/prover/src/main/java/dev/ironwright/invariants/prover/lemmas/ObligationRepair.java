@@ -1,0 +1,151 @@
+package dev.ironwright.invariants.prover.lemmas;
+
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.invariants.induction.budget.Work;
+import dev.ironwright.invariants.induction.learner.Condition;
+import dev.ironwright.invariants.prover.OpenObligation;
+import dev.ironwright.invariants.prover.lemmas.ProofGraph.Node;
+import dev.ironwright.invariants.prover.lemmas.ProofGraph.Obligation;
+import dev.ironwright.invariants.prover.logic.Interpretation;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.solver.ModelFinder;
+import dev.ironwright.invariants.prover.solver.ObligationSolver;
+import dev.ironwright.protocols.Values;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+
+/// Works on the obligations that have no small counterexample, but that Z3 does not prove.
+///
+/// @param assumptions the conditions on the bounds
+public record ObligationRepair(
+        LemmaSearch search, ObligationSolver solver, ModelFinder finder, List<Term> assumptions) {
+    private static final int MAX_COUNTEREXAMPLES = 6;
+
+    /// Changes the search so that it proposes another proof. Returns false if it cannot.
+    public boolean repair(ProofSource proof, OpenObligation open) {
+        boolean hasChanged = false;
+        for (var obligation : proof.obligationsOf(open)) {
+            boolean isCurrent =
+                    obligation.passedCount > 0
+                            && ProofGraph.obligationsOf(search.graph().needed())
+                                    .anyMatch(obligation::equals);
+            hasChanged |=
+                    !isCurrent
+                            || excludeCounterexamples(obligation)
+                            || proof.hasLemmas()
+                                    && (changePremises(obligation) || avoid(obligation));
+            obligation.isRepaired = true;
+        }
+        return hasChanged;
+    }
+
+    private List<Term> formulasOf(Obligation obligation, List<Node> premises) {
+        var nodes =
+                new LinkedHashSet<>(
+                        Values.filter(
+                                search.neededCandidates(),
+                                it -> it.isGuess() && obligation.mayAssume(it)));
+        nodes.addAll(
+                obligation.assumesOwnNode() ? Values.append(premises, obligation.node) : premises);
+        return Values.concat(assumptions, nodes.stream().map(it -> it.formula).toList());
+    }
+
+    /// Z3's counterexamples may have any numbers, and thus lie outside of all scopes.
+    private boolean excludeCounterexamples(Obligation obligation) {
+        var answers = new ArrayList<Optional<Node>>();
+        for (int i = 0;
+                i < MAX_COUNTEREXAMPLES
+                        && answers.size() == i
+                        && !answers.contains(Optional.<Node>empty());
+                i++) {
+            Work.QUERY_EVALUATION.charge(2_000);
+            var query =
+                    Terms.and(
+                            Values.append(
+                                    formulasOf(obligation, obligation.premises),
+                                    obligation.violation()));
+            finder.visitSmallModel(
+                    query,
+                    solution -> {
+                        T.log(() -> " ## z3 model");
+                        answers.add(
+                                search.sampleBoundsOf(solution)
+                                        ? Optional.empty()
+                                        : premiseAgainst(obligation, solution));
+                        answers.getLast()
+                                .ifPresent(it ->
+                                        obligation.premises =
+                                                Values.append(obligation.premises, it));
+                    });
+        }
+        return !answers.isEmpty();
+    }
+
+    private Optional<Node> premiseAgainst(Obligation obligation, Interpretation solution) {
+        return Values.concat(search.neededCandidates(), search.graph().candidates()).stream()
+                .filter(it -> obligation.mayAssume(it) && !solution.satisfies(it.formula))
+                .findFirst()
+                .or(() -> search.learnFrom(obligation, solution));
+    }
+
+    /// Tries to replace each premise that counts, and then to add all of those without evidence.
+    private boolean changePremises(Obligation obligation) {
+        if (obligation.isRepaired) {
+            return false;
+        }
+        var alternatives = new ArrayList<List<Node>>();
+        for (var premise : Values.filter(obligation.premises, Node::counts)) {
+            alternatives.addAll(search.replacementsFor(premise, List.of(obligation), 1).values());
+        }
+        var simple =
+                Values.filter(
+                        search.neededCandidates(),
+                        node ->
+                                obligation.mayAssume(node)
+                                        && !node.counts()
+                                        && !obligation.premises.contains(node)
+                                        && node.lemma
+                                                .filter(it ->
+                                                        Condition.all(it.conditions()).isLocal())
+                                                .isPresent());
+        alternatives.add(Values.concat(obligation.premises, simple));
+        var proved = alternatives.stream().filter(it -> isProved(obligation, it)).findFirst();
+        T.log(() -> " ## other premises " + alternatives.size() + proved.isPresent());
+        proved.ifPresent(it -> obligation.premises = it);
+        return proved.isPresent();
+    }
+
+    private boolean isProved(Obligation obligation, List<Node> premises) {
+        HangGuard.checkDeadline();
+        int queryCount = solver.queryCount();
+        var formulas =
+                Values.map(
+                        formulasOf(obligation, premises),
+                        it -> new ObligationSolver.Premise("a candidate", it));
+        var result =
+                solver.refute(
+                        obligation.step,
+                        formulas,
+                        obligation.violation(),
+                        ObligationSolver.Effort.FULL);
+        Work.QUERY_EVALUATION.charge(2_000L * (solver.queryCount() - queryCount));
+        return result.isProved();
+    }
+
+    /// Withdraws the hardest lemma that takes part.
+    private boolean avoid(Obligation obligation) {
+        var hardest =
+                LemmaSearch.isImpliedBySearch(obligation.node)
+                        ? Optional.of(obligation.node)
+                        : Values.prepend(obligation.node, obligation.premises).stream()
+                                .filter(it -> it.lemma.isPresent())
+                                .max(Comparator.comparingInt(it -> it.burden));
+        hardest.ifPresent(search::giveUp);
+        return hardest.isPresent();
+    }
+}

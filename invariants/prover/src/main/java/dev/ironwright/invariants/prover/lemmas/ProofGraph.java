@@ -1,0 +1,330 @@
+package dev.ironwright.invariants.prover.lemmas;
+
+import com.google.common.base.Suppliers;
+
+import dev.ironwright.invariants.induction.budget.Work;
+import dev.ironwright.invariants.induction.learner.Condition;
+import dev.ironwright.invariants.induction.learner.Lemma;
+import dev.ironwright.invariants.prover.OpenObligation;
+import dev.ironwright.invariants.prover.logic.Aggregates;
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.system.Cases;
+import dev.ironwright.invariants.prover.system.EnvironmentSteps;
+import dev.ironwright.invariants.prover.system.GuessedInvariant;
+import dev.ironwright.invariants.prover.system.Property;
+import dev.ironwright.invariants.prover.system.SymbolicState;
+import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// The claims, guesses and lemmas of a search, with the premises of each of their obligations.
+final class ProofGraph {
+    /// Stands for the step in the obligation about the initial states.
+    static final String INITIALLY = "";
+
+    /// A claim, a guess or a lemma; or, without a property, the absence of errors.
+    final class Node {
+        final Optional<Property> property;
+        final Optional<Lemma> lemma;
+        final Term formula;
+        final List<Obligation> obligations = new ArrayList<>();
+
+        /// The lemmas that the model's own annotations name, if it has any.
+        Optional<List<Node>> declaredPremises = Optional.empty();
+
+        /// Premises that count, or that alternate quantifiers, are harder for Z3.
+        final int burden;
+
+        private final Map<Scope, Integer> wires = new HashMap<>();
+
+        Node(Optional<Property> property) {
+            this.property = property;
+            lemma =
+                    property.filter(LemmaFormula.class::isInstance)
+                            .map(it -> ((LemmaFormula) it).lemma());
+            formula =
+                    property.filter(Property::isStateInvariant)
+                            .map(it -> it.holdsIn(state))
+                            .orElse(Terms.TRUE);
+            int ownCost =
+                    lemma.map(it -> it.cost() + (Condition.all(it.conditions()).isLocal() ? 0 : 25))
+                            .orElse(1);
+            burden = isGuess() ? 0 : ownCost + (counts() ? 25 : 0);
+            useInduction();
+        }
+
+        void useInduction() {
+            obligations.clear();
+            property.ifPresent(_ -> obligations.add(new Obligation(this, INITIALLY)));
+            problem.system().stepNames().forEach(it -> obligations.add(new Obligation(this, it)));
+            property.filter(it -> !it.isStateInvariant())
+                    .ifPresent(_ ->
+                            obligations.add(new Obligation(this, EnvironmentSteps.STUTTERING)));
+        }
+
+        Obligation implication() {
+            return new Obligation(this, OpenObligation.IMPLICATION);
+        }
+
+        void useOnly(Obligation implication) {
+            obligations.clear();
+            obligations.add(implication);
+        }
+
+        boolean isImplied() {
+            return obligations.size() == 1 && obligations.getFirst().isImplication();
+        }
+
+        boolean isGuess() {
+            return property.filter(GuessedInvariant.class::isInstance).isPresent();
+        }
+
+        boolean mayUseLemmas() {
+            return !(property.orElse(null) instanceof GuessedInvariant guess)
+                    || guess.mayNeedLemmas();
+        }
+
+        boolean counts() {
+            return Aggregates.occurIn(formula);
+        }
+
+        int wireIn(Scope scope) {
+            return wires.computeIfAbsent(scope, _ -> T.t("encode", () -> scope.wire(formula)));
+        }
+
+        List<Node> premises() {
+            var premises = new LinkedHashSet<>(declaredPremises.orElse(List.of()));
+            obligations.forEach(it -> premises.addAll(it.premises));
+            return List.copyOf(premises);
+        }
+
+        @Override
+        public String toString() {
+            return property.map(Property::name).orElse("the absence of errors");
+        }
+    }
+
+    /// That a step preserves a node, that it holds initially, or that other nodes imply it.
+    final class Obligation {
+        final Node node;
+        final String step;
+        List<Node> premises = List.of();
+
+        /// The number of scopes in which the premises suffice.
+        int passedCount;
+
+        /// Whether the search has given up on it.
+        boolean isAbandoned;
+
+        /// Whether its premises were chosen for Z3, so that the scopes cannot judge them.
+        boolean isRepaired;
+
+        private final Map<Scope, Integer> wires = new HashMap<>();
+        private final Supplier<Term> violation =
+                Suppliers.memoize(
+                        () -> T.t("translate", () -> Failures.attempt(this::translate).result()));
+
+        private Obligation(Node node, String step) {
+            this.node = node;
+            this.step = step;
+        }
+
+        boolean isImplication() {
+            return step.equals(OpenObligation.IMPLICATION);
+        }
+
+        boolean isInitiation() {
+            return step.equals(INITIALLY);
+        }
+
+        boolean assumesOwnNode() {
+            return !isImplication() && !isInitiation();
+        }
+
+        /// Implications must not form a cycle, and the prover gives most guesses no lemmas.
+        boolean mayAssume(Node premise) {
+            boolean isDeclared =
+                    node.declaredPremises.filter(it -> it.contains(premise)).isPresent();
+            return !isInitiation()
+                    && !premise.equals(node)
+                    && (premise.isGuess() || node.mayUseLemmas())
+                    && (isDeclared || !(isImplication() && premise.isImplied()));
+        }
+
+        Term violation() {
+            return violation.get();
+        }
+
+        private Term translate() {
+            Work.QUERY_EVALUATION.charge(20);
+            if (node.property.isEmpty()) {
+                return problem.model().stepFails(state, step);
+            }
+            var property = node.property.get();
+            if (isImplication() || step.equals(EnvironmentSteps.STUTTERING)) {
+                return Terms.not(property.holdsIn(state));
+            }
+            if (isInitiation()) {
+                return problem.system()
+                        .anyInitialState(it -> Terms.not(property.holdsInitially(it)));
+            }
+            return successorsOf(step)
+                    .anyMatch(next -> {
+                        var holds = property.holdsForStep(state, next);
+                        return holds.isRenamingOf(node.formula) ? Terms.FALSE : Terms.not(holds);
+                    });
+        }
+
+        int wireIn(Scope scope, Set<Term> symmetricSizes) {
+            violation(); // T
+            return wires.computeIfAbsent(
+                    scope,
+                    _ ->
+                            T.t(
+                                    "encode",
+                                    () ->
+                                            scope.goal(
+                                                    violation(),
+                                                    assumesOwnNode() ? node.formula : Terms.TRUE,
+                                                    isInitiation() ? Set.of() : symmetricSizes)));
+        }
+    }
+
+    private final LemmaProblem problem;
+    private final SymbolicState state;
+    private final Map<String, Role> roles;
+    private final Map<String, Cases<SymbolicState>> successors = new HashMap<>();
+    private final List<Node> goals = new ArrayList<>();
+    private final List<Node> candidates = new ArrayList<>();
+
+    ProofGraph(LemmaProblem problem) {
+        this.problem = problem;
+        var guesses = problem.guesses().stream().flatMap(it -> it.stream().limit(1)).toList();
+        roles = GuessedInvariant.rolesByPath(guesses);
+        state = problem.system().arbitraryState("", roles);
+        for (var guess : guesses) {
+            var node = add(guess);
+            // The state itself depends on the roles, so they cannot be withdrawn.
+            guess.role().ifPresent(_ -> node.obligations.clear());
+        }
+        var nodes = new HashMap<ClaimType, Node>();
+        problem.claims().forEach(it -> nodes.put(it.claim().type(), add(it.claim())));
+        for (var known : problem.claims()) {
+            var node = Objects.requireNonNull(nodes.get(known.claim().type()));
+            node.declaredPremises =
+                    known.declaredLemmas()
+                            .map(types ->
+                                    types.stream()
+                                            .flatMap(it -> Stream.ofNullable(nodes.get(it)))
+                                            .toList());
+            if (known.isDeclaredImplied()) {
+                node.useOnly(node.implication());
+            }
+            if (known.isRequired()) {
+                goals.add(node);
+            }
+        }
+        goals.add(new Node(Optional.empty()));
+    }
+
+    SymbolicState state() {
+        return state;
+    }
+
+    /// Returns the required claims, and last the absence of errors.
+    List<Node> goals() {
+        return goals;
+    }
+
+    /// Returns everything that may be assumed and has not been withdrawn.
+    List<Node> candidates() {
+        return List.copyOf(candidates);
+    }
+
+    Node add(Property property) {
+        var node = new Node(Optional.of(property));
+        if (property.isStateInvariant()) {
+            candidates.add(node);
+        }
+        return node;
+    }
+
+    /// Removes a candidate, and reopens the obligations that assume it.
+    void withdraw(Node node) {
+        assert !goals.contains(node);
+        T.log(() -> "  - " + node);
+        candidates.remove(node);
+        for (var user : Values.concat(candidates, goals)) {
+            for (var obligation :
+                    Values.filter(user.obligations, it -> it.premises.contains(node))) {
+                obligation.premises = Values.filter(obligation.premises, it -> !it.equals(node));
+                obligation.passedCount = 0;
+            }
+            if (candidates.contains(user)
+                    && user.declaredPremises.filter(it -> it.contains(node)).isPresent()) {
+                withdraw(user);
+            }
+        }
+        if (node.property.orElseThrow() instanceof GuessedInvariant guess) {
+            problem.guesses()
+                    .forEach(group ->
+                            group.stream()
+                                    .dropWhile(it -> !it.equals(guess))
+                                    .skip(1)
+                                    .findFirst()
+                                    .ifPresent(this::add));
+        }
+    }
+
+    /// Returns the goals and everything on which they rest, nearest first.
+    List<Node> needed() {
+        return withPremises(goals, _ -> true);
+    }
+
+    /// Adds the premises of the selected nodes, transitively.
+    static List<Node> withPremises(List<Node> roots, Predicate<Node> isSelected) {
+        var seen = new LinkedHashSet<>(roots);
+        var nodes = new ArrayList<>(seen);
+        for (int i = 0; i < nodes.size(); i++) {
+            if (isSelected.test(nodes.get(i))) {
+                nodes.addAll(Values.filter(nodes.get(i).premises(), seen::add));
+            }
+        }
+        return nodes;
+    }
+
+    static Stream<Obligation> obligationsOf(List<Node> nodes) {
+        return nodes.stream().flatMap(it -> it.obligations.stream());
+    }
+
+    /// Returns the formulas of the model's claims and steps.
+    List<Term> modelFormulas() {
+        var other = problem.system().arbitraryState("other!", roles);
+        var formulas = new ArrayList<>(Values.map(candidates, it -> it.formula));
+        for (var step : problem.system().stepNames()) {
+            formulas.add(
+                    Failures.ignored(() ->
+                            successorsOf(step)
+                                    .anyMatch(it -> problem.system().areEqual(it, other))));
+        }
+        return formulas;
+    }
+
+    private Cases<SymbolicState> successorsOf(String step) {
+        return successors.computeIfAbsent(step, _ -> problem.system().successorsOf(state, step));
+    }
+}

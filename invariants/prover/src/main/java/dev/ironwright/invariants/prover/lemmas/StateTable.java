@@ -1,0 +1,141 @@
+package dev.ironwright.invariants.prover.lemmas;
+
+import com.google.common.collect.Lists;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.induction.learner.Datum;
+import dev.ironwright.invariants.induction.learner.DatumTable;
+import dev.ironwright.invariants.induction.learner.Sort;
+import dev.ironwright.invariants.induction.learner.State;
+import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.system.TransitionSystem;
+import dev.ironwright.invariants.prover.validation.ModelSizes.SizedInstance;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Values;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Converts between the checker's states and the learner's.
+final class StateTable {
+    private final DatumTable data = new DatumTable();
+    private final List<Sort> sorts = new ArrayList<>();
+    private final Map<Class<?>, Sort> sortsByType = new HashMap<>();
+    private final Map<Datum, SizedInstance> sizes = new HashMap<>();
+    private final Optional<Sort> shared;
+    private final Optional<Sort> ghost;
+    private final boolean keepsCopies;
+
+    StateTable(TransitionSystem system) {
+        system.messageClasses().forEach(it -> addSort(Sort.Kind.PACKET, it, false));
+        system.layout()
+                .roles()
+                .forEach(it ->
+                        addSort(Sort.Kind.HOST, it.stateClass(), it.size().equals(Terms.ONE)));
+        shared = system.sharedClass().map(it -> addSort(Sort.Kind.VARIABLES, it, true));
+        ghost = system.ghostClass().map(it -> addSort(Sort.Kind.VARIABLES, it, true));
+        keepsCopies = system.layout().network().consumes();
+    }
+
+    private Sort addSort(Sort.Kind kind, Class<?> type, boolean isSingle) {
+        sorts.add(new Sort(sorts.size(), kind, type, isSingle));
+        sortsByType.put(type, sorts.getLast());
+        return sorts.getLast();
+    }
+
+    List<Sort> sorts() {
+        return sorts;
+    }
+
+    Optional<Sort> shared() {
+        return shared;
+    }
+
+    Optional<Sort> ghost() {
+        return ghost;
+    }
+
+    boolean keepsCopies() {
+        return keepsCopies;
+    }
+
+    Sort sortOf(Class<?> type) {
+        return Objects.requireNonNull(sortsByType.get(type));
+    }
+
+    Datum datumOf(Object value) {
+        return data.of(value);
+    }
+
+    SizedInstance sizeOf(State state) {
+        return Objects.requireNonNull(sizes.get(state.bounds()));
+    }
+
+    State encode(SizedInstance size, GlobalState state) {
+        var members = new Datum[sorts.size()][0];
+        for (var role : Values.filter(sorts, Sort::isHost)) {
+            members[role.index()] =
+                    state.hosts().stream()
+                            .filter(it -> role.type().isInstance(it.state()))
+                            .map(data::of)
+                            .toArray(Datum[]::new);
+        }
+        state.network().forEach(it -> send(members, data.of(it)));
+        shared.ifPresent(
+                it -> members[it.index()] = new Datum[] {data.of(state.shared().orElseThrow())});
+        ghost.ifPresent(
+                it -> members[it.index()] = new Datum[] {data.of(state.ghost().orElseThrow())});
+        var bounds = data.of(size.instance().bounds());
+        sizes.putIfAbsent(bounds, size);
+        return new State(data, bounds, members, null);
+    }
+
+    GlobalState decode(State state) {
+        var hosts = new ArrayList<At<?>>();
+        var packets = new ArrayList<Packet<?>>();
+        for (var sort : sorts) {
+            for (var member : state.membersOf(sort)) {
+                if (member.object() instanceof At<?> host) {
+                    hosts.add(host);
+                } else if (member.object() instanceof Packet<?> packet) {
+                    packets.add(packet);
+                }
+            }
+        }
+        Function<Sort, Object> variables = it -> state.membersOf(it)[0].object();
+        return new GlobalState(hosts, packets, shared.map(variables), ghost.map(variables));
+    }
+
+    Sort sortOfPacket(Datum packet) {
+        return sortOf(packet.part(2).object().getClass());
+    }
+
+    void send(Datum[][] members, Datum packet) {
+        int sort = sortOfPacket(packet).index();
+        if (keepsCopies || !Arrays.asList(members[sort]).contains(packet)) {
+            members[sort] = Arrays.copyOf(members[sort], members[sort].length + 1);
+            members[sort][members[sort].length - 1] = packet;
+        }
+    }
+
+    void remove(Datum[][] members, Datum packet) {
+        int sort = sortOfPacket(packet).index();
+        var rest = Lists.newArrayList(members[sort]);
+        rest.remove(packet);
+        members[sort] = rest.toArray(Datum[]::new);
+    }
+
+    static void replace(Datum[][] members, Sort sort, int index, Datum value) {
+        if (!members[sort.index()][index].equals(value)) {
+            members[sort.index()] = members[sort.index()].clone();
+            members[sort.index()][index] = value;
+        }
+    }
+}
