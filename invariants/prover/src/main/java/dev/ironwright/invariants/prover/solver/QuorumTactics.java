@@ -17,7 +17,6 @@ final class QuorumTactics {
     private static final int MAX_SMALL_SIZE = 2_000;
 
     private static final List<Tactic> EARLY = List.of(Tactic.QUORUM_INTERSECTIONS, Tactic.QUORUMS);
-    private static final List<Tactic> LATE = List.of(Tactic.PARTIAL_QUORUMS, Tactic.ALL_QUORUMS);
 
     private final boolean comparesWithGoal;
     private final boolean countsHosts;
@@ -44,8 +43,11 @@ final class QuorumTactics {
     List<Tactic> full(boolean hasCases) {
         var tactics = new ArrayList<>(hasCases ? Tactic.CHEAP : Tactic.FULL);
         if (countsHosts && isSmall) {
-            tactics.addAll(tactics.indexOf(Tactic.MARKED), EARLY);
-            tactics.addAll(LATE);
+            // Byzantine quorums need SPANS, and exhaust the limits of the tactics before it.
+            tactics.remove(Tactic.SPANS);
+            tactics.addAll(tactics.indexOf(Tactic.MARKED), Values.append(EARLY, Tactic.SPANS));
+            tactics.add(tactics.indexOf(Tactic.GUIDED) + 1, Tactic.PARTIAL_QUORUMS);
+            tactics.add(Tactic.ALL_QUORUMS);
         } else if (!hasCases) {
             tactics.addAll(all());
         }
@@ -54,7 +56,9 @@ final class QuorumTactics {
 
     /// Returns tactics that together have all axioms about quorums, if any can apply.
     List<Tactic> all() {
-        return countsHosts ? Values.concat(EARLY, LATE) : List.of();
+        return countsHosts
+                ? Values.concat(EARLY, List.of(Tactic.PARTIAL_QUORUMS, Tactic.ALL_QUORUMS))
+                : List.of();
     }
 
     /// Most steps only add hosts to a set, or only remove some, so one inclusion suffices.
