@@ -105,7 +105,7 @@ class EmbeddingGuideTest {
     @Test
     void applicationSurvivesBadRequestsAndAKilledLeader() throws Exception {
         var project = folder.resolve("tickets");
-        var export = Run.of("generate", "" + MODEL, "--out", "" + project, "--require", "holds");
+        var export = Run.of("generate", "" + MODEL, "--out", "" + project, "--require", "proved");
         assertEquals(0, export.exit(), export::toString);
 
         var generated = Generator.generate(Loader.load(MODEL.toString()));
