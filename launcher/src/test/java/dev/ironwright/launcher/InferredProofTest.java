@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.prove.LemmaPolicy;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.protocols.loader.Loader;
@@ -199,7 +200,7 @@ class InferredProofTest {
         var document =
                 new ProofAttempt(Loader.load(save(ALARM, 6)), ProofRequest.DEFAULT)
                         .runAndReport(
-                                true,
+                                LemmaPolicy.INFER,
                                 control,
                                 progress -> {
                                     if (progress.startsWith("with 1 lemma")) {
@@ -221,7 +222,7 @@ class InferredProofTest {
         var document =
                 new ProofAttempt(Loader.load(save(ALARM, 0)), ProofRequest.DEFAULT)
                         .runAndReport(
-                                true,
+                                LemmaPolicy.INFER,
                                 control,
                                 progress -> {
                                     if (progress.startsWith(phase)) {

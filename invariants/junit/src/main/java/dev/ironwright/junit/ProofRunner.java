@@ -2,8 +2,8 @@ package dev.ironwright.junit;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
+import dev.ironwright.invariants.internal.prove.LemmaPolicy;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
-import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /// Runs a [ProtocolProof]. Only this class uses the module's optional dependencies.
 record ProofRunner(
@@ -28,14 +30,20 @@ record ProofRunner(
         Optional<Duration> timeLimit,
         boolean includesLiveness) {
 
-    void assertVerdict(String expectedVerdictText, Loaded loadedModel) {
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+
+    void assertVerdict(String expectedVerdictText, Loaded loadedModel, boolean searchesLemmas) {
         var expectedVerdict = ExpectedProofVerdict.parse(expectedVerdictText);
-        var report =
+        var policy = LemmaPolicy.searchingIf(searchesLemmas && expectedVerdict.allowsLemmaSearch());
+        var document =
                 new ProofAttempt(loadedModel, expectedVerdict.restrict(createRequest()))
-                        .run(new Control(), _ -> {});
-        var document = new ProofDocument(report, loadedModel);
+                        .runAndReport(policy, new Control(), searchProgress(loadedModel.name()));
+        var report = document.proofReport();
         if (expectedVerdict.isMetBy(report.outcome())) {
             System.err.println(loadedModel.name() + ": " + document.verdictSentence());
+            if (document.restsOnFoundLemmas()) {
+                System.err.println("To skip the search, run ironwright prove with --save-lemmas.");
+            }
             document.checkWarnings()
                     .forEach(it -> System.err.println("Warning: " + it.text() + "."));
             return;
@@ -53,6 +61,18 @@ record ProofRunner(
                 String.join("\n", lines).stripTrailing(),
                 expectedVerdictText,
                 report.outcome().label());
+    }
+
+    /// Logs the start of a search for lemmas, and then its progress at intervals.
+    private static Consumer<String> searchProgress(String modelName) {
+        var nextNanos = new AtomicLong(System.nanoTime());
+        return text -> {
+            long now = System.nanoTime();
+            if (text.startsWith("searching for lemmas") && now - nextNanos.get() >= 0) {
+                nextNanos.set(now + PROGRESS_INTERVAL.toNanos());
+                System.err.println(modelName + ": " + text);
+            }
+        };
     }
 
     private ProofRequest createRequest() {

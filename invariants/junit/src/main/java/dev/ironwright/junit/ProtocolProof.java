@@ -40,6 +40,7 @@ public final class ProtocolProof {
     private String expectedVerdict = "proved";
     private int seed;
     private boolean includesLiveness;
+    private boolean searchesLemmas = true;
 
     private ProtocolProof(Class<?> protocolClass) {
         this.protocol = new ProtocolClass(protocolClass);
@@ -64,6 +65,13 @@ public final class ProtocolProof {
     /// Also proves all liveness claims.
     public ProtocolProof liveness() {
         includesLiveness = true;
+        return this;
+    }
+
+    /// Uses only the model's own lemmas. By default, a proof that is expected to succeed searches
+    /// for those that it lacks.
+    public ProtocolProof noLemmaSearch() {
+        searchesLemmas = false;
         return this;
     }
 
@@ -131,7 +139,7 @@ public final class ProtocolProof {
                         seed,
                         timeLimit,
                         includesLiveness)
-                .assertVerdict(expectedVerdict, loadedModel);
+                .assertVerdict(expectedVerdict, loadedModel, searchesLemmas);
     }
 
     private static void requireProver() {

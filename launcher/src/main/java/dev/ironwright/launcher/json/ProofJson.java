@@ -67,16 +67,20 @@ public record ProofJson(
             List<InferenceJson.LemmaJson> lemmas,
             int attempts,
             @Nullable String why,
-            List<InferenceJson.FailureJson> failsAt) {
+            List<InferenceJson.FailureJson> failsAt,
+            @Nullable OpenObligationJson obstacle) {
         static InferredLemmasJson of(String modelName, ProofInference inference) {
             return new InferredLemmasJson(
                     Json.mapToList(
                             inference.lemmas(), it -> InferenceJson.lemmaJson(modelName, it)),
-                    inference.attemptCount(),
-                    inference.failureReason().orElse(null),
-                    Json.mapToList(
-                            inference.failedExplorations(),
-                            it -> InferenceJson.FailureJson.of(modelName, it)));
+                    inference.search().attemptCount(),
+                    inference.search().failureReason().orElse(null),
+                    List.of(),
+                    inference
+                            .search()
+                            .obstacle()
+                            .map(it -> OpenObligationJson.of(modelName, it))
+                            .orElse(null));
         }
     }
 

@@ -19,11 +19,12 @@ final class ControlWording {
 
     private static String templateOf(Advice advice) {
         return switch (advice) {
-            case INFER_AND_PROVE -> "click Infer and prove";
+            case SEARCH_FOR_LEMMAS -> "select Search for lemmas under Options";
+            case SAVE_LEMMAS -> "click Save lemmas";
+            case REPLACE_LEMMAS -> "click Infer and prove, and then Replace saved lemmas";
             case INCREASE_TIME_LIMIT -> "Increase Time limit under Options";
             case PROVE_LEMMA -> "select it and click Prove";
             case SELECT_CLAIM, SHOW_OTHER_CLAIM -> "select it in the table";
-            case SELECT_INVARIANT -> "select one in the table";
             case SELECT_LIVENESS -> "select a liveness claim";
             case SELECT_CLAIM_TO_WORK_ON -> "Select the claim to work on";
             case KEEP_MAXIMUM -> "select Assume %s under Options";
@@ -37,7 +38,7 @@ final class ControlWording {
             case CHECK_ON_NETWORK ->
                     "Click Check all claims with the Model page's Network set to %s";
             case DISABLE_SYMMETRY -> "set Symmetry to off on the Model page";
-            case RUN_INFERENCE, USE_INFERENCE -> "Click Infer lemmas";
+            case USE_INFERENCE -> "Click Infer lemmas";
             case WITH_SEARCH -> "with Check the claim";
             case WITH_INDUCTION -> "by induction";
             case INDUCTION_NAME -> "Check induction";

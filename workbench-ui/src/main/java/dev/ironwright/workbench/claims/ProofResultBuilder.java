@@ -99,7 +99,7 @@ final class ProofResultBuilder {
                 evidence -> {
                     var result = evidence;
                     for (var attempt : attempts) {
-                        result = result.withProof(task.request(), attempt.proofReport());
+                        result = result.withProof(task.request(), attempt);
                     }
                     return result;
                 });

@@ -3,7 +3,7 @@ package dev.ironwright.workbench.claims;
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.internal.induct.InferenceCheck;
-import dev.ironwright.invariants.internal.induct.LemmaInserter;
+import dev.ironwright.invariants.internal.prove.LemmaPolicy;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
@@ -66,7 +66,9 @@ public record ProofTask(
     /// attempted. They then get a proof of their own.
     private List<ProofDocument> prove(Control control, Consumer<String> progress) {
         var model = subject.loadedModel();
-        var whole = new ProofAttempt(model, request).runAndReport(false, control, progress);
+        var whole =
+                new ProofAttempt(model, request)
+                        .runAndReport(LemmaPolicy.DECLARED, control, progress);
         var report = whole.proofReport();
         boolean mayConcernOnlyLiveness =
                 report.outcome() instanceof ProofOutcome.Unsupported
@@ -79,7 +81,7 @@ public record ProofTask(
             return List.of(whole);
         }
         var safety = new ProofAttempt(model, requestAfter(whole).withProperties(safetyNames()));
-        return List.of(safety.runAndReport(false, control, progress), whole);
+        return List.of(safety.runAndReport(LemmaPolicy.DECLARED, control, progress), whole);
     }
 
     /// Lemmas are inferred for the safety claims, and then also serve the liveness claims.
@@ -87,14 +89,11 @@ public record ProofTask(
         assert !safetyNames().isEmpty();
         var safety =
                 new ProofAttempt(subject.loadedModel(), request.withProperties(safetyNames()))
-                        .runAndReport(true, control, progress);
+                        .runAndReport(LemmaPolicy.INFER, control, progress);
         if (!hasLiveness() || !safety.proofReport().isProved()) {
             return List.of(safety);
         }
-        var model =
-                LemmaInserter.of(subject.loadedModel())
-                        .orElseThrow()
-                        .compileWithLemmas(subject.loadedModel(), safety.inferredLemmas());
+        var model = safety.loadedModel();
         var report = new ProofAttempt(model, requestAfter(safety)).run(control, progress);
         return List.of(safety, new ProofDocument(report, model, safety.inference()));
     }

@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.files;
 
+import dev.ironwright.invariants.internal.files.SafeFileWriter;
 import dev.ironwright.workbench.questions.ConfirmationViewModel;
 import dev.ironwright.workbench.questions.ConfirmationViewModel.Confirmation;
 import dev.ironwright.workbench.questions.ConfirmationViewModel.DialogChoice;
-import dev.ironwright.workbench.services.SafeFileWriter;
 import dev.ironwright.workbench.services.Threads;
 
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.services;
 
+import dev.ironwright.invariants.internal.files.SafeFileWriter;
+
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

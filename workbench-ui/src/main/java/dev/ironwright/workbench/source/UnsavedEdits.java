@@ -1,7 +1,7 @@
 package dev.ironwright.workbench.source;
 
+import dev.ironwright.invariants.internal.files.SafeFileWriter;
 import dev.ironwright.workbench.files.FileText;
-import dev.ironwright.workbench.services.SafeFileWriter;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

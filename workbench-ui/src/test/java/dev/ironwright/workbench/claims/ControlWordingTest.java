@@ -81,10 +81,10 @@ class ControlWordingTest {
                     HangGuard.runWithWatchdog(
                             Duration.ofMinutes(1),
                             budget,
-                            () -> texts.add(Advice.INFER_AND_PROVE.text()));
+                            () -> texts.add(Advice.USE_INFERENCE.text()));
                     return texts;
                 };
-        assertEquals(List.of("click Infer and prove"), ControlWording.during(check));
-        assertEquals("try --infer", check.get().getLast());
+        assertEquals(List.of("Click Infer lemmas"), ControlWording.during(check));
+        assertEquals("Use infer", check.get().getLast());
     }
 }

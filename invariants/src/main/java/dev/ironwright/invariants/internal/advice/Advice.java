@@ -3,11 +3,12 @@ package dev.ironwright.invariants.internal.advice;
 /// A phrase of a message that names a command or an option. It has the terminal's words, unless
 /// a front end with other controls supplies a [Wording].
 public enum Advice {
-    INFER_AND_PROVE("try --infer"),
+    SEARCH_FOR_LEMMAS("let prove search for lemmas, as it does by default"),
+    SAVE_LEMMAS("paste these lemmas, or add --save-lemmas"),
+    REPLACE_LEMMAS("run prove with --infer --save-lemmas"),
     INCREASE_TIME_LIMIT("Increase --max-time"),
     PROVE_LEMMA("prove it with --property"),
     SELECT_CLAIM("name it with --property"),
-    SELECT_INVARIANT("name one with --property"),
     SELECT_LIVENESS("use --liveness"),
     SELECT_CLAIM_TO_WORK_ON("--assume-lemmas needs --property, which names the claim to work on"),
     SHOW_OTHER_CLAIM("use --property NAME --assume-lemmas. --format json has all of them"),
@@ -21,7 +22,6 @@ public enum Advice {
     WITH_FIXED_BOUNDS("with --set"),
     CHECK_ON_NETWORK("Run check with --network %s"),
     DISABLE_SYMMETRY("use --symmetry off"),
-    RUN_INFERENCE("Run infer"),
     USE_INFERENCE("Use infer"),
     WITH_SEARCH("with check"),
     WITH_INDUCTION("with induct"),

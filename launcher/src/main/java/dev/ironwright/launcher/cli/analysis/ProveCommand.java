@@ -2,6 +2,7 @@ package dev.ironwright.launcher.cli.analysis;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
+import dev.ironwright.invariants.internal.prove.LemmaPolicy;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.options.CommandLineBuilder;
@@ -24,10 +25,12 @@ import dev.ironwright.launcher.cli.common.TimeLimit;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.launcher.json.Json;
 import dev.ironwright.launcher.json.ProofJson;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.MistakeException;
 
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,58 +47,75 @@ public final class ProveCommand implements Command {
         return OptionSpecs.commandSpec(
                         "Proves safety and liveness for any number of hosts and all values of the"
                                 + " bounds.",
-                        OptionSpecs.listOf(
-                                OptionSpecs.repeatableOption(
-                                        "--property",
-                                        "NAME",
-                                        "a claim to prove; the other invariants serve as lemmas",
-                                        "(may be repeated; default: all safety claims)"),
-                                OptionSpecs.flagOption(
-                                        "--liveness", "also proves all liveness claims"),
-                                OptionSpecs.flagOption(
-                                        "--assume-lemmas",
-                                        "attempts only the named properties, and assumes the",
-                                        "other invariants; the result is never a proof"),
-                                OptionSpecs.flagOption(
-                                        "--infer",
-                                        "infers and prints the lemmas, and uses no other claims",
-                                        "(default properties: all invariants)"),
-                                OptionSpecs.repeatableOption(
-                                        "--keep-maximum",
-                                        "NAME",
-                                        "assumes the @Range maximum of a bound",
-                                        "(may be repeated; default: no maximum is assumed)"),
-                                OptionSpecs.repeatableOption(
-                                        "--set",
-                                        "NAME=VALUE",
-                                        "restricts the proof to one value of a bound"),
-                                OptionSpecs.networkOption(),
-                                OptionSpecs.valueOption(
-                                        "--seed", "N", "the solver's random seed (default: 0)"),
-                                OptionSpecs.valueOption(
-                                        "--max-time",
-                                        "TIME",
-                                        "time limit, such as 60s (default: 10m)"),
-                                OptionSpecs.valueOption(
-                                        "--emit",
-                                        "DIR",
-                                        "writes the proof obligations as SMT-LIB files"),
-                                OptionSpecs.choiceOption(
-                                        "--expect",
-                                        ExpectedProofVerdict.VERDICT_LABELS,
-                                        "exits with status 0 if this is the verdict, otherwise 19;",
-                                        "violated:NAME and not-inductive:NAME also name the claim"),
-                                OptionSpecs.flagOption(
-                                        "--details", "prints the whole report of a large proof"),
-                                ProofPageFile.optionSpec(),
-                                OutputFile.forceOption(),
-                                OptionSpecs.formatOption()),
+                        Values.concat(
+                                claimOptions(),
+                                List.of(
+                                        OptionSpecs.repeatableOption(
+                                                "--keep-maximum",
+                                                "NAME",
+                                                "assumes the @Range maximum of a bound",
+                                                "(may be repeated; default: no maximum is"
+                                                        + " assumed)"),
+                                        OptionSpecs.repeatableOption(
+                                                "--set",
+                                                "NAME=VALUE",
+                                                "restricts the proof to one value of a bound"),
+                                        OptionSpecs.networkOption(),
+                                        OptionSpecs.valueOption(
+                                                "--seed",
+                                                "N",
+                                                "the solver's random seed (default: 0)"),
+                                        OptionSpecs.valueOption(
+                                                "--max-time",
+                                                "TIME",
+                                                "time limit, such as 60s (default: 10m)"),
+                                        OptionSpecs.valueOption(
+                                                "--emit",
+                                                "DIR",
+                                                "writes the proof obligations as SMT-LIB files"),
+                                        OptionSpecs.choiceOption(
+                                                "--expect",
+                                                ExpectedProofVerdict.VERDICT_LABELS,
+                                                "exits with status 0 if this is the verdict,"
+                                                        + " otherwise 19;",
+                                                "violated:NAME and not-inductive:NAME also name the"
+                                                        + " claim"),
+                                        OptionSpecs.flagOption(
+                                                "--details",
+                                                "prints the whole report of a large proof"),
+                                        ProofPageFile.optionSpec(),
+                                        OutputFile.forceOption(),
+                                        OptionSpecs.formatOption())),
                         List.of(
                                 "prove lock",
+                                "prove MyProtocol.java --save-lemmas",
                                 "prove lock --liveness",
                                 "prove lock --infer --property MutualExclusion",
                                 "prove paxos-proof --property MajoritiesAgree --emit obligations"))
                 .addPositional(OptionSpecs.modelParameter());
+    }
+
+    private static List<OptionSpec> claimOptions() {
+        return List.of(
+                OptionSpecs.repeatableOption(
+                        "--property",
+                        "NAME",
+                        "a claim to prove; the other invariants serve as lemmas",
+                        "(may be repeated; default: all safety claims)"),
+                OptionSpecs.flagOption("--liveness", "also proves all liveness claims"),
+                OptionSpecs.flagOption(
+                        LemmaFile.OPTION,
+                        "adds the found lemmas to the model's source file;",
+                        "with --infer, they replace the saved ones"),
+                OptionSpecs.flagOption("--no-lemma-search", "does not search for missing lemmas"),
+                OptionSpecs.flagOption(
+                        "--infer",
+                        "ignores the model's lemmas, and searches for new ones",
+                        "(default properties: all invariants)"),
+                OptionSpecs.flagOption(
+                        "--assume-lemmas",
+                        "attempts only the named properties, and assumes the",
+                        "other invariants; the result is never a proof"));
     }
 
     @Override
@@ -109,37 +129,42 @@ public final class ProveCommand implements Command {
         }
         boolean isJsonOutput = options.outputFormat() == OutputFormat.JSON;
         var timeLimit = new TimeLimit(request.timeLimit());
-        var model = timeLimit.loadWithinLimit(modelChoice::load);
+        var model =
+                timeLimit.loadWithinLimit(() ->
+                        modelChoice.load(
+                                LemmaFile.compile(modelChoice, options.hasOption("--infer"))));
         var loadedModel = model.compiledModel();
         var attempt = createAttempt(loadedModel, request.withTimeLimit(timeLimit.timeLeft()));
         if (options.hasOption("--infer") && ProofAttempt.requestsLiveness(loadedModel, request)) {
             throw CommandFailure.usageError(
                     "--infer finds lemmas only for safety claims; omit it to prove liveness");
         }
+        var lemmaFile =
+                options.hasOption(LemmaFile.OPTION)
+                        ? Optional.of(LemmaFile.of(modelChoice.modelName(), loadedModel))
+                        : Optional.<LemmaFile>empty();
         if (!isJsonOutput) {
             printHeader(modelChoice, options, console);
         }
-        var control = new Control();
-        ProofDocument document;
+        var document = prove(attempt, lemmaPolicy(options, expectedVerdict), console);
+        var savingNote = Optional.<String>empty();
         try {
-            document =
-                    TerminalRunner.run(
-                            console,
-                            control,
-                            progressLine ->
-                                    attempt.runAndReport(
-                                            options.hasOption("--infer"),
-                                            control,
-                                            text -> progressLine.print(() -> text)));
-        } catch (MistakeException e) {
-            throw CommandFailure.invalidModel(e, loadedModel.sources());
+            if (lemmaFile.isPresent()) {
+                savingNote = Optional.of(lemmaFile.get().save(document));
+            }
+        } finally {
+            // If saving fails, the report still has the lemmas.
+            if (isJsonOutput) {
+                console.print(Json.serialize(ProofJson.of(modelChoice.modelName(), document)));
+            } else {
+                printReport(
+                        new TerminalProofReport(document, savingNote.isPresent()),
+                        options.hasOption("--details"),
+                        console);
+            }
         }
-
-        if (isJsonOutput) {
-            console.print(Json.serialize(ProofJson.of(modelChoice.modelName(), document)));
-        } else {
-            printReport(document, options.hasOption("--details"), console);
-        }
+        console.out().flush();
+        savingNote.ifPresent(console::printErr);
         var exitCode = exitCode(document.proofReport().outcome(), expectedVerdict, console);
         if (pageFile.isPresent() && exitCode != ExitCode.INTERRUPTED) {
             pageFile.get().write(model, request, document, console);
@@ -147,11 +172,39 @@ public final class ProveCommand implements Command {
         return exitCode;
     }
 
+    private static ProofDocument prove(ProofAttempt attempt, LemmaPolicy policy, Console console) {
+        var control = new Control();
+        try {
+            return TerminalRunner.run(
+                    console,
+                    control,
+                    progressLine ->
+                            attempt.runAndReport(
+                                    policy, control, text -> progressLine.print(() -> text)));
+        } catch (MistakeException e) {
+            throw CommandFailure.invalidModel(e, attempt.loadedModel().sources());
+        }
+    }
+
+    private static LemmaPolicy lemmaPolicy(
+            ParsedOptions options, Optional<ExpectedProofVerdict> expected) {
+        return options.hasOption("--infer")
+                ? LemmaPolicy.INFER
+                : LemmaPolicy.searchingIf(
+                        !options.hasOption("--no-lemma-search")
+                                && expected.map(ExpectedProofVerdict::allowsLemmaSearch)
+                                        .orElse(true));
+    }
+
     private static ProofRequest parseRequest(ParsedOptions options, ModelChoice modelChoice) {
-        if (options.hasOption("--assume-lemmas") && options.hasOption("--infer")) {
-            throw CommandFailure.usageError(
-                    "--assume-lemmas cannot be combined with --infer, which uses none of the"
-                            + " model's lemmas");
+        for (var disabling : List.of("--assume-lemmas", "--no-lemma-search")) {
+            for (var searching : List.of("--infer", LemmaFile.OPTION)) {
+                if (options.hasOption(disabling) && options.hasOption(searching)) {
+                    throw CommandFailure.usageError(
+                            "%s cannot be combined with %s, which needs the search for lemmas"
+                                    .formatted(disabling, searching));
+                }
+            }
         }
         var request =
                 ProofRequest.DEFAULT
@@ -204,7 +257,7 @@ public final class ProveCommand implements Command {
                         .addArgument(modelChoice.modelName())
                         .addClassPath(modelChoice.classPath())
                         .addBoundSettings(modelChoice.boundSettings());
-        Stream.of("--liveness", "--infer", "--assume-lemmas")
+        Stream.of("--liveness", "--infer", "--assume-lemmas", "--no-lemma-search")
                 .filter(options::hasOption)
                 .forEach(rerunCommand::addArgument);
         for (var option : List.of("--property", "--keep-maximum")) {
@@ -223,14 +276,16 @@ public final class ProveCommand implements Command {
     }
 
     /// Prints the report, on standard error if the proof could not be attempted.
-    private static void printReport(ProofDocument document, boolean hasDetails, Console console) {
+    private static void printReport(
+            TerminalProofReport report, boolean hasDetails, Console console) {
+        var document = report.document();
         switch (document.proofReport().outcome()) {
             case ProofOutcome.Unsupported _, ProofOutcome.SolverUnavailable _ ->
                     console.printErr(
                             DocumentTextRenderer.UNCOLOURED.renderLines(document.fullReport()));
             default ->
                     new ExplainedReport(console, document.loadedModel())
-                            .print(new TerminalProofReport(document).build(hasDetails));
+                            .print(report.build(hasDetails));
         }
     }
 

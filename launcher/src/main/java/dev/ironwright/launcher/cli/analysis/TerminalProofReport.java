@@ -1,6 +1,8 @@
 package dev.ironwright.launcher.cli.analysis;
 
+import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.prove.ContractsSection;
+import dev.ironwright.invariants.internal.prove.LemmaSearchSection;
 import dev.ironwright.invariants.internal.prove.LivenessSection;
 import dev.ironwright.invariants.internal.prove.ProofCaveats;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
@@ -18,13 +20,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Fits the report of a proof to a terminal.
-record TerminalProofReport(ProofDocument document) {
+///
+/// @param areLemmasSaved whether the source of a successful search's lemmas is in the model
+record TerminalProofReport(ProofDocument document, boolean areLemmasSaved) {
     private static final int SCREEN_LINES = 40;
     private static final int MAX_SHOWN_WARNINGS = 3;
 
     /// Returns the report. A long one is shortened, unless details are requested.
     ReportDocument build(boolean hasDetails) {
-        var full = document.fullReport();
+        var full =
+                areLemmasSaved && document.restsOnFoundLemmas()
+                        ? document.reportWithoutSource()
+                        : document.fullReport();
         boolean fits =
                 full.warnings().size() <= MAX_SHOWN_WARNINGS
                         && DocumentTextRenderer.UNCOLOURED.renderLines(full).size() <= SCREEN_LINES;
@@ -50,9 +57,14 @@ record TerminalProofReport(ProofDocument document) {
         var omitted = new ArrayList<String>();
         boolean hasLivenessLemmas = new LivenessSection(proof.findings()).hasLemmas();
         if (proof.isProved()
-                && document.inference().isEmpty()
                 && (proof.findings().livenessProofs().isEmpty() || hasLivenessLemmas)) {
-            new ProvedSection(proof, document.loadedModel().sources()).addBriefly(out);
+            var lemmas = new LemmaSearchSection(document);
+            if (!areLemmasSaved) {
+                lemmas.addSource(out);
+            }
+            lemmas.addStatements(out);
+            new ProvedSection(proof, document.loadedModel().sources())
+                    .addBriefly(Values.map(document.inferredLemmas(), InferredLemma::name), out);
             omitted.addAll(
                     List.of(
                             hasLivenessLemmas ? "all claims, their arguments" : "all claims",

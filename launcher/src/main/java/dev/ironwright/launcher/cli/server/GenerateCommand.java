@@ -5,6 +5,7 @@ import dev.ironwright.invariants.internal.check.ModelCheck;
 import dev.ironwright.invariants.internal.generate.CodeGeneration;
 import dev.ironwright.invariants.internal.generate.GenerationResult;
 import dev.ironwright.invariants.internal.generate.Verification;
+import dev.ironwright.invariants.internal.prove.LemmaPolicy;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.options.CommandLineBuilder;
@@ -89,6 +90,8 @@ public final class GenerateCommand implements Command {
                         "--prove", "also attempts to prove the safety claims, as prove does"),
                 OptionSpecs.flagOption(
                         "--liveness", "like --prove, and also for the liveness claims"),
+                OptionSpecs.flagOption(
+                        "--no-lemma-search", "with --prove: does not search for missing lemmas"),
                 OptionSpecs.repeatableOption(
                         "--keep-maximum",
                         "NAME",
@@ -143,13 +146,7 @@ public final class GenerateCommand implements Command {
                         options.positiveInt("--walks"),
                         outputOptions,
                         claimOptions);
-        var searchControl = new Control();
-        var generationResult =
-                TerminalRunner.run(
-                        console,
-                        searchControl,
-                        progressLine ->
-                                generation.run(searchControl, new ProgressText(progressLine)));
+        var generationResult = generate(generation, console);
         if (isJsonOutput) {
             console.print(
                     Json.serialize(GenerationJson.of(loadedModel.modelName(), generationResult)));
@@ -157,6 +154,16 @@ public final class GenerateCommand implements Command {
             console.print(generationResult.document());
         }
         return exitCode(generationResult.status());
+    }
+
+    private static GenerationResult generate(CodeGeneration generation, Console console) {
+        var control = new Control();
+        return TerminalRunner.run(
+                console,
+                control,
+                line ->
+                        generation.run(
+                                control, new ProgressText(line), text -> line.print(() -> text)));
     }
 
     private static ExportNames exportNames(ParsedOptions options) {
@@ -208,7 +215,10 @@ public final class GenerateCommand implements Command {
                         .withKeptMaximums(options.allValues("--keep-maximum"));
         request = modelChoice.networkOverride().map(request::withNetwork).orElse(request);
         return new CodeGeneration.ClaimOptions(
-                ClaimEvidence.NONE, proves ? Optional.of(request) : Optional.empty(), requirement);
+                ClaimEvidence.NONE,
+                proves ? Optional.of(request) : Optional.empty(),
+                LemmaPolicy.searchingIf(!options.hasOption("--no-lemma-search")),
+                requirement);
     }
 
     private static ExitCode exitCode(GenerationResult.Status status) {
@@ -242,6 +252,7 @@ public final class GenerateCommand implements Command {
                 .addOption("--max-time", options.stringValue("--max-time"))
                 .addOption("--walks", options.stringValue("--walks"))
                 .addFlag("--prove", options.hasOption("--prove"))
+                .addFlag("--no-lemma-search", options.hasOption("--no-lemma-search"))
                 .addFlag("--liveness", options.hasOption("--liveness"))
                 .addRepeatedOption("--keep-maximum", options.allValues("--keep-maximum"))
                 .addOption("--require", options.stringValue("--require"))

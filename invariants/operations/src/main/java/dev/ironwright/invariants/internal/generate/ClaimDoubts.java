@@ -105,9 +105,11 @@ record ClaimDoubts(
                 new LinkedHashSet<String>(
                         Values.map(SourceWarnings.of(loaded).texts(), it -> it + "."));
         evidence.proofs().values().stream()
-                .map(ClaimEvidence.Proof::report)
+                .map(it ->
+                        new ProofDocument(
+                                it.report(), loaded, it.search().flatMap(ProofDocument::inference)))
                 .distinct()
-                .flatMap(it -> new ProofDocument(it, loaded).summaryReport().warnings().stream())
+                .flatMap(it -> it.summaryReport().warnings().stream())
                 .map(Sentence::text)
                 .sorted()
                 .forEach(sentences::add);

@@ -5,13 +5,12 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.check.ModelCheck;
-import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.prove.LemmaPolicy;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.LocalPaths;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.Evidence;
 import dev.ironwright.protocols.generator.GeneratedProject;
@@ -29,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Checks a model, compares its implementation with it, and writes the project if they agree
 /// and its servers pass a brief simulation.
@@ -85,10 +85,15 @@ public record CodeGeneration(
     public record ClaimOptions(
             ClaimEvidence evidence,
             Optional<ProofRequest> proof,
+            LemmaPolicy lemmaPolicy,
             Verification.Requirement requirement) {
 
         public static ClaimOptions of(ClaimEvidence evidence) {
-            return new ClaimOptions(evidence, Optional.empty(), Verification.Requirement.NONE);
+            return new ClaimOptions(
+                    evidence,
+                    Optional.empty(),
+                    LemmaPolicy.DECLARED,
+                    Verification.Requirement.NONE);
         }
     }
 
@@ -97,6 +102,12 @@ public record CodeGeneration(
     /// @param listener receives the progress of the model check, which ignores deadlocks
     /// @param control cancels the workflow before anything is written
     public GenerationResult run(Control control, Progress.Listener listener) {
+        return run(control, listener, _ -> {});
+    }
+
+    /// Like the other overload, but also reports the progress of the proof.
+    public GenerationResult run(
+            Control control, Progress.Listener listener, Consumer<String> proofProgress) {
         var instance = modelCheck.instance();
         var generated = Generator.generateWithWarnings(loadedModel, outputOptions.effectiveNames());
         var takenNames = takenNames();
@@ -109,7 +120,9 @@ public record CodeGeneration(
                         ServerDefaults.serverDefaults(loadedModel, instance, explicitBounds));
         var edits =
                 outputOptions.keepsEditedFiles
-                        ? KeptEdits.in(outputOptions.folder, complete(project, Optional.empty()))
+                        ? KeptEdits.in(
+                                outputOptions.folder,
+                                complete(project, ClaimEvidence.NONE, Optional.empty()))
                         : KeptEdits.NONE;
         upgrade.requireMatchingCodec(edits);
         var editedFiles = edits.files();
@@ -123,7 +136,9 @@ public record CodeGeneration(
         if (report.verdict() instanceof Verdict.Failed(var error, var _)) {
             return document.modelErrorResult(error, loadedModel.sources());
         }
-        var evidence = attemptProof(claimOptions.evidence.withSearch(search), document, control);
+        var evidence =
+                new ExportProof(loadedModel, claimOptions, control, proofProgress)
+                        .attempt(claimOptions.evidence.withSearch(search), document);
         if (control.stopped()) {
             return document.cancelledResult();
         }
@@ -144,52 +159,11 @@ public record CodeGeneration(
         }
         document.addUpgrade(upgrade);
         return compareAndWrite(
-                VerificationReadme.addTo(project, verification, loadedModel),
+                VerificationReadme.addTo(project, verification, loadedModel, evidence),
                 edits,
                 report,
                 document,
                 control);
-    }
-
-    private ClaimEvidence attemptProof(
-            ClaimEvidence evidence, GenerationDocument document, Control control) {
-        if (claimOptions.proof.isEmpty() || !evidence.failures().isEmpty() || control.stopped()) {
-            return evidence;
-        }
-        if (ProofAttempt.safetyClaimNames(loadedModel.model()).isEmpty()
-                && !claimOptions.proof.get().includesLiveness()) {
-            document.addNote(Sentence.caution("Not proved: ", "the model has no safety claims."));
-            return evidence;
-        }
-        var request = claimOptions.proof.get();
-        var proof = new ProofAttempt(loadedModel, request).runAndReport(false, control, _ -> {});
-        document.addProof(proof);
-        var result = evidence.withProof(request, proof.proofReport());
-        if (request.includesLiveness()
-                && !proof.proofReport().isProved()
-                && !ProofAttempt.safetyClaimNames(loadedModel.model()).isEmpty()) {
-            // The safety claims may have a proof without the liveness claims.
-            var safety = request.withLiveness(false).withCounterexampleSearch(false);
-            result =
-                    result.withProof(
-                            safety, new ProofAttempt(loadedModel, safety).run(control, _ -> {}));
-        }
-        return withCounterexample(result, request.withLiveness(false), control);
-    }
-
-    /// Searches for a real violation of the claims that the prover saw false in a sample.
-    private ClaimEvidence withCounterexample(
-            ClaimEvidence evidence, ProofRequest request, Control control) {
-        var names =
-                Values.filter(
-                        ProofAttempt.safetyClaimNames(loadedModel.model()),
-                        evidence.falseInSamples()::contains);
-        if (names.isEmpty() || !evidence.failures().isEmpty() || control.stopped()) {
-            return evidence;
-        }
-        var refutation = request.withProperties(names);
-        return evidence.withProof(
-                refutation, new ProofAttempt(loadedModel, refutation).run(control, _ -> {}));
     }
 
     private Optional<TrialReport> tryServers(
@@ -206,12 +180,13 @@ public record CodeGeneration(
     /// Adds the runtime, the model and the simulation test.
     ///
     /// @param trial empty before the trial, when only the test's path matters
-    private GeneratedProject complete(GeneratedProject project, Optional<TrialReport> trial) {
+    private GeneratedProject complete(
+            GeneratedProject project, ClaimEvidence claims, Optional<TrialReport> trial) {
         var withRuntime =
                 outputOptions.keepsEditedFiles
                         ? project.withRuntimeKeepingEditsIn(outputOptions.folder)
                         : project.withRuntime();
-        var result = new ModelSourceCopy(loadedModel).addTo(withRuntime);
+        var result = new ModelSourceCopy(loadedModel, claims).addTo(withRuntime);
         if (trial.isPresent()) {
             result = trial.get().addTo(result);
         } else if (project.server().isPresent() && outputOptions.simulatesServers) {
@@ -260,7 +235,12 @@ public record CodeGeneration(
                 var evidence =
                         evidenceFrom(report, document.verdictLabel(), comparisonCounts.cells());
                 var fullProject =
-                        new OutdatedEdits(edits).addTo(complete(project.checked(evidence), trial));
+                        new OutdatedEdits(edits)
+                                .addTo(
+                                        complete(
+                                                project.checked(evidence),
+                                                document.evidence(),
+                                                trial));
                 writeProject(fullProject, edits, document);
                 boolean hasClients = report.instance().setup().serves();
                 project.missingServerNotice()

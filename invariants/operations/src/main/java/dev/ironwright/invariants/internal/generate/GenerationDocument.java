@@ -85,7 +85,16 @@ final class GenerationDocument {
         out.addText("renamed: the generated %s is %s in this project".formatted(usualName, name));
     }
 
+    ClaimEvidence evidence() {
+        return evidence;
+    }
+
     void addProof(ProofDocument attempt) {
+        if (attempt.restsOnFoundLemmas()) {
+            out.addText(
+                    "found %s for the project's copy of the model; to skip this search, run prove --save-lemmas"
+                            .formatted(formatCount(attempt.inferredLemmas().size(), "lemma")));
+        }
         if (!attempt.proofReport().isProved()) {
             warnings.add(
                     Sentence.caution(

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.internal.generate;
 import com.google.common.collect.Multimaps;
 
 import dev.ironwright.invariants.internal.prove.ContractsSection;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.parts.Readme;
@@ -27,22 +28,29 @@ final class VerificationReadme {
     private VerificationReadme() {}
 
     static GeneratedProject addTo(
-            GeneratedProject project, Verification verification, Loaded model) {
-        var sources = new ModelSourceCopy(model);
+            GeneratedProject project,
+            Verification verification,
+            Loaded model,
+            ClaimEvidence evidence) {
+        var sources = new ModelSourceCopy(model, evidence);
         var links =
                 sources.linksTo(
                         Values.map(verification.claims(), Verification.VerifiedClaim::name));
+        var paragraphs = Values.concat(List.of("## Claims", SOURCES_NOTE), sources.lemmaNotes());
+        var introduction = String.join("\n\n", paragraphs) + "\n\n";
         return project.withText(
                 "README.md",
                 text ->
                         text.replace(
                                 Readme.CHECKED,
-                                sections(verification, links, model.sources()) + Readme.CHECKED));
+                                introduction
+                                        + sections(verification, links, model.sources())
+                                        + Readme.CHECKED));
     }
 
     private static String sections(
             Verification verification, Map<String, String> links, Sources sources) {
-        var blocks = new ArrayList<>(List.of("## Claims", SOURCES_NOTE));
+        var blocks = new ArrayList<String>();
         verification
                 .failures()
                 .forEach(failure -> blocks.add("**Do not deploy this code.** " + escaped(failure)));

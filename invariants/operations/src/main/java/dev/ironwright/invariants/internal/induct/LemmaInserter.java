@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 /// The source file of a protocol's class, into which lemmas are inserted.
 public record LemmaInserter(Span protocolSpan) {
 
-    private static final String INTERFACE_NAME = "InferredLemmas";
+    public static final String INTERFACE_NAME = "InferredLemmas";
+    private static final Pattern INTERFACE_OPENING =
+            Pattern.compile(
+                    "(?m)^(\\h*)[@\\w. ]*\\binterface\\s+" + INTERFACE_NAME + "\\s*\\{(\\h*\\R)?");
     private static final List<Class<?>> API_TYPES =
             List.of(Invariant.class, At.class, Packet.class, Packets.class, HostId.class);
 
@@ -30,18 +33,27 @@ public record LemmaInserter(Span protocolSpan) {
         return loadedModel.sources().locate(loadedModel.model().type()).map(LemmaInserter::new);
     }
 
-    /// Returns whether the file imports a type, so that its simple name suffices.
+    /// Returns whether the file imports a type and does not hide it, so that its simple name
+    /// suffices.
     public boolean importsType(Class<?> type) {
         var importRegex =
                 "\\bimport\\s+%s\\.(\\*|%s)\\s*;"
                         .formatted(Pattern.quote(type.getPackageName()), type.getSimpleName());
-        return Pattern.compile(importRegex).matcher(protocolSpan.file().text()).find();
+        var text = protocolSpan.file().text();
+        var declaration =
+                "(?m)^[^/*\n]*\\b(record|class|interface|enum)\\s+" + type.getSimpleName() + "\\b";
+        return Pattern.compile(importRegex).matcher(text).find()
+                && !Pattern.compile(declaration).matcher(text).find();
     }
 
     /// Compiles a copy of the model that also has the lemmas.
     public Loaded compileWithLemmas(
             Loaded loadedModel, List<InferenceOutcome.InferredLemma> lemmas) {
-        var editedFile = sourceWithLemmas(lemmas);
+        return compileWith(loadedModel, sourceWithLemmas(lemmas));
+    }
+
+    /// Compiles a copy of the model in which one file is replaced.
+    public static Loaded compileWith(Loaded loadedModel, SourceFile editedFile) {
         var files =
                 loadedModel.sources().files().stream()
                         .map(file -> file.name().equals(editedFile.name()) ? editedFile : file)
@@ -59,22 +71,36 @@ public record LemmaInserter(Span protocolSpan) {
     /// that an earlier call inserted stay, and are not repeated.
     public SourceFile sourceWithProofOnlyLemmas(List<InferenceOutcome.InferredLemma> lemmas) {
         var text = protocolSpan.file().text();
-        var missing = Values.filter(lemmas, it -> !declares(text, it));
-        if (missing.isEmpty()) {
+        return sourceWithProof(Values.filter(lemmas, it -> !declares(text, it)));
+    }
+
+    /// Like [#sourceWithProofOnlyLemmas], but inserts all lemmas, because they name each other.
+    public SourceFile sourceWithProof(List<InferenceOutcome.InferredLemma> lemmas) {
+        if (lemmas.isEmpty()) {
             return protocolSpan.file();
         }
-        var opening =
-                Pattern.compile("(?m)^(\\h*)interface " + INTERFACE_NAME + " \\{(\\R)")
-                        .matcher(text);
-        if (!opening.find()) {
-            return sourceWithMembers(List.of(proofOnlyInterface(missing)));
+        var text = protocolSpan.file().text();
+        var existing =
+                INTERFACE_OPENING
+                        .matcher(text)
+                        .results()
+                        .filter(it -> isInProtocol(it.end()))
+                        .findFirst();
+        if (existing.isEmpty()) {
+            return sourceWithMembers(List.of(proofOnlyInterface(lemmas)));
         }
+        var opening = existing.get();
         var records =
-                recordsSource(missing, opening.group(1).length() + 4)
-                        .replace("\n", opening.group(2));
+                recordsSource(lemmas, opening.group(1).length() + 4)
+                        .replace("\n", text.contains("\r\n") ? "\r\n" : "\n");
         return new SourceFile(
                 protocolSpan.file().name(),
                 new StringBuilder(text).insert(opening.end(), records).toString());
+    }
+
+    private boolean isInProtocol(int offset) {
+        long line = protocolSpan.file().text().substring(0, offset).lines().count();
+        return protocolSpan.firstLine() <= line && line <= protocolSpan.lastLine();
     }
 
     /// Returns whether the source has the lemma, under any name.

@@ -46,6 +46,12 @@ public record ExpectedProofVerdict(String verdictLabel, Optional<String> failing
         return verdictLabel.equals("proved") ? request.withoutConditionalClaims() : request;
     }
 
+    /// Returns false if a failure is expected, which a search for lemmas must not repair.
+    public boolean allowsLemmaSearch() {
+        return verdictLabel.equals("proved")
+                || verdictLabel.equals(ProofOutcome.Proved.CONDITIONAL_LABEL);
+    }
+
     public boolean isMetBy(ProofOutcome outcome) {
         return verdictLabel.equals(outcome.label())
                 && failingClaimName.map(failingClaimNames(outcome)::contains).orElse(true);

@@ -58,12 +58,12 @@ public record ProofCaveats(
         var provedClaims =
                 Values.filter(
                         check.instance().model().claims(), it -> candidates.contains(it.name()));
+        // The check may have used another compilation of the model, without the found lemmas.
+        var theorem = Values.map(report.findings().theorem(), ClaimType::name);
         var mainClaims =
                 Values.filter(
                         provedClaims,
-                        it ->
-                                !Model.isProofOnly(it.record())
-                                        || report.findings().theorem().contains(it));
+                        it -> !Model.isProofOnly(it.record()) || theorem.contains(it.name()));
         var names = Values.map(mainClaims.isEmpty() ? provedClaims : mainClaims, ClaimType::name);
         var sampled =
                 check.verdict() instanceof Verdict.Holds

@@ -7,10 +7,7 @@ import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.InductionReport;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.advice.Advice;
-import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.internal.induct.InductionDocument;
-import dev.ironwright.invariants.internal.induct.InferenceDocument;
-import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.invariants.internal.induct.PacketOrder;
 import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.ProofFindings;
@@ -26,6 +23,7 @@ import dev.ironwright.invariants.report.document.CounterexampleWriter;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.SourceWarnings;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Instance;
@@ -48,24 +46,38 @@ public record ProofDocument(
         return inference.map(ProofInference::lemmas).orElse(List.of());
     }
 
-    /// Returns the heading of the inferred lemmas, which states whether they are proved.
-    public String lemmasHeading() {
-        return proofReport.isProved()
-                ? "Inferred lemmas; add those that %s lacks to prove it without inference"
-                        .formatted(loadedModel.model().type().getSimpleName())
-                : "Candidate lemmas, which are not proved";
+    /// Returns true if found lemmas complete the safety proof. [#loadedModel] then contains them.
+    public boolean restsOnFoundLemmas() {
+        return !inferredLemmas().isEmpty()
+                && inference.orElseThrow().search().failureReason().isEmpty();
+    }
+
+    /// Returns the step at which the search for lemmas failed. It replaces the counterexamples of
+    /// the open obligations, which found lemmas may exclude.
+    public Optional<ProofFindings.Failure> obstacle() {
+        boolean isOpen =
+                proofReport.outcome() instanceof ProofOutcome.NotInductive
+                        || (proofReport.outcome() instanceof ProofOutcome.Undecided it
+                                && it.cause() == ProofOutcome.Undecided.Cause.SOLVER);
+        return inference.flatMap(ProofInference::obstacle).filter(_ -> isOpen);
     }
 
     public ReportDocument fullReport() {
         var out = new DocumentBuilder();
-        if (!inferredLemmas().isEmpty()) {
-            out.addHeading(lemmasHeading());
-            out.addGap();
-            var inserter = LemmaInserter.of(loadedModel).orElseThrow();
-            out.addCode(inserter.proofOnlyInterface(inferredLemmas()));
-            out.addGap();
-        }
+        searchSection().addSource(out);
+        searchSection().addStatements(out);
         return buildWithVerdict(out, true);
+    }
+
+    /// Returns the report without the code of the found lemmas.
+    public ReportDocument reportWithoutSource() {
+        var out = new DocumentBuilder();
+        searchSection().addStatements(out);
+        return buildWithVerdict(out, true);
+    }
+
+    private LemmaSearchSection searchSection() {
+        return new LemmaSearchSection(this);
     }
 
     /// Returns the report without the inferred lemmas and the parts that [OpenClaims] has.
@@ -96,22 +108,20 @@ public record ProofDocument(
                 .strip();
     }
 
-    private void addInferenceFailures(DocumentBuilder out) {
-        if (!(proofReport.outcome() instanceof ProofOutcome.Violated)) {
-            inference
-                    .flatMap(ProofInference::failureReason)
-                    .ifPresent(reason ->
-                            out.addWarning(
-                                    "the inference failed: " + reason.replaceFirst("\\.$", "")));
-            inference
-                    .flatMap(ProofInference::outcome)
-                    .ifPresent(it -> InferenceDocument.addFailures(it, out));
+    private ReportDocument buildWithVerdict(DocumentBuilder out, boolean showsFailures) {
+        addWarnings(out);
+        if (obstacle().isPresent()) {
+            searchSection().addFailureReason(out);
+            searchSection().addObstacle(showsFailures ? out : new DocumentBuilder(), out);
+            addDroppedLemmas(out);
+        } else {
+            addOutcome(out, showsFailures);
+            searchSection().addFailureReason(out);
         }
+        return out.build(List.of(verdictSentence()));
     }
 
-    private ReportDocument buildWithVerdict(DocumentBuilder out, boolean showsFailures) {
-        addInferenceFailures(out);
-        addWarnings(out);
+    private void addOutcome(DocumentBuilder out, boolean showsFailures) {
         var failuresOut = showsFailures ? out : new DocumentBuilder();
         var obligations =
                 new OpenObligationsSection(
@@ -152,7 +162,7 @@ public record ProofDocument(
                 addDroppedLemmas(out);
             }
             case ProofOutcome.BrokenContract _ -> addContractLocation(out);
-            case ProofOutcome.Unsupported first -> addUnsupported(first, out);
+            case ProofOutcome.Unsupported first -> unsupportedSection().addTo(first, out);
             case ProofOutcome.SolverUnavailable(var reason) -> out.addText(reason);
         }
         proofReport
@@ -160,7 +170,6 @@ public record ProofDocument(
                 .safetyProof()
                 .ifPresent(
                         it -> new ProvedSection(it, loadedModel.sources()).addAsPartialResult(out));
-        return out.build(List.of(verdictSentence()));
     }
 
     private void addConditions(ProofOutcome.Conditional outcome, DocumentBuilder out) {
@@ -218,7 +227,12 @@ public record ProofDocument(
                         }
                     }
                 });
-        return warnings;
+        // A found lemma often forbids a combination of packets, so no state evaluates it.
+        var foundNames =
+                Values.concat(
+                        SavedLemmas.namesIn(loadedModel.model()),
+                        Values.map(inferredLemmas(), InferredLemma::name));
+        return Values.filter(warnings, it -> !foundNames.contains(it.subjectName()));
     }
 
     private void addContractLocation(DocumentBuilder out) {
@@ -227,31 +241,8 @@ public record ProofDocument(
                 .ifPresent(it -> out.addText("The contract is at " + it + "."));
     }
 
-    private void addUnsupported(ProofOutcome.Unsupported first, DocumentBuilder out) {
-        var all = proofReport.findings().unsupported();
-        if (all.size() > 1) {
-            out.addHeading(all.size() + " unsupported constructs");
-        }
-        for (var construct : all.isEmpty() ? List.of(first) : all) {
-            if (all.size() > 1) {
-                out.addText(describeUnsupported(construct, ""));
-            }
-            locationOf(construct)
-                    .ifPresent(span ->
-                            out.addCode(span.file().lines().get(span.firstLine() - 1).strip()));
-        }
-    }
-
-    private String describeUnsupported(ProofOutcome.Unsupported unsupported, String introduction) {
-        var fileName =
-                locationOf(unsupported).map(span -> span.file().name()).orElse(unsupported.file());
-        return "%s%s: %s%s.%s"
-                .formatted(
-                        fileName,
-                        unsupported.line() > 0 ? ":" + unsupported.line() : "",
-                        introduction,
-                        unsupported.construct(),
-                        unsupported.remedy().map(text -> " " + text).orElse(""));
+    private UnsupportedSection unsupportedSection() {
+        return new UnsupportedSection(proofReport, loadedModel);
     }
 
     /// Returns a broken contract, or the first line that the prover could not translate.
@@ -265,15 +256,7 @@ public record ProofDocument(
     }
 
     public Optional<Span> locationOf(ProofOutcome.Unsupported unsupported) {
-        var fileName = unsupported.file();
-        int line = unsupported.line();
-        var files = loadedModel.sources().files();
-        return files.stream()
-                .filter(file -> file.name().equals(fileName))
-                .findFirst()
-                .or(() -> files.stream().filter(it -> it.simpleName().equals(fileName)).findFirst())
-                .filter(file -> line >= 1 && line <= file.lines().size())
-                .map(file -> new Span(file, line, line));
+        return unsupportedSection().locationOf(unsupported);
     }
 
     private void addDroppedLemmas(DocumentBuilder out) {
@@ -281,9 +264,7 @@ public record ProofDocument(
         if (!droppedLemmas.isEmpty()) {
             out.addHeading("Lemmas that the proof could not use");
             droppedLemmas.forEach((lemmaName, reason) -> out.addText(lemmaName + ": " + reason));
-            if (inference.isEmpty()) {
-                out.addText("To see why one fails, " + Advice.PROVE_LEMMA.text() + ".");
-            }
+            out.addText("To see why one fails, " + Advice.PROVE_LEMMA.text() + ".");
         }
     }
 
@@ -300,6 +281,24 @@ public record ProofDocument(
     }
 
     public Sentence verdictSentence() {
+        var verdict = outcomeSentence();
+        var text =
+                obstacle()
+                        .map(it ->
+                                searchSection().describe(it)
+                                        + inductionAdvice(
+                                                it.counterexample()
+                                                        .orElseThrow()
+                                                        .size()
+                                                        .instance()))
+                        .orElse(verdict.text());
+        return new Sentence(
+                verdict.severity(),
+                verdict.openingWords(),
+                text + searchSection().adviceOnSavedLemmas());
+    }
+
+    private Sentence outcomeSentence() {
         return switch (proofReport.outcome()) {
             case ProofOutcome.Proved(var tested) ->
                     SourceWarnings.of(loadedModel).qualify(provedSentence(tested.size()));
@@ -333,8 +332,9 @@ public record ProofDocument(
             case ProofOutcome.Unsupported it ->
                     Sentence.caution(
                             "Unsupported: ",
-                            describeUnsupported(
-                                    it, Advice.PROVER_NAME.text() + " does not support "));
+                            unsupportedSection()
+                                    .describe(
+                                            it, Advice.PROVER_NAME.text() + " does not support "));
             case ProofOutcome.SolverUnavailable _ ->
                     Sentence.bad(
                             "Error: ",
@@ -367,17 +367,15 @@ public record ProofDocument(
             return "The order of packets is ignored, so lemmas help only if the claims do not"
                     + " depend on it.";
         }
-        if (inference.isPresent()) {
-            return "Write an invariant that excludes the counterexample, and also "
-                    + Advice.SELECT_CLAIM.text()
-                    + ".";
-        }
+
         if (!proofReport.droppedLemmas().isEmpty()) {
             return "First fix the lemmas that the proof could not use.";
         }
-        boolean canInfer = !InductionCheck.candidateInvariantNames(loadedModel.model()).isEmpty();
-        return "Add a lemma that excludes the state before the step"
-                + (canInfer ? ", or " + Advice.INFER_AND_PROVE.text() + "." : ".");
+        return inference.isPresent()
+                ? searchSection().hintAdvice()
+                : "Add a lemma that excludes the state before the step, or "
+                        + Advice.SEARCH_FOR_LEMMAS.text()
+                        + ".";
     }
 
     private String describeProof() {

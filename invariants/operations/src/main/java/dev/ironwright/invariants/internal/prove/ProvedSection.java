@@ -70,7 +70,7 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
     }
 
     /// Adds only the main claims and their assumptions.
-    public void addBriefly(DocumentBuilder out) {
+    public void addBriefly(List<String> foundLemmas, DocumentBuilder out) {
         addTheorem(out);
         var theorem = Values.map(proofReport.findings().theorem(), ClaimType::name);
         var liveness =
@@ -78,7 +78,10 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
         var others =
                 Values.filter(
                         proofReport.findings().requestedClaims(),
-                        it -> !theorem.contains(it) && !liveness.contains(it));
+                        it ->
+                                !theorem.contains(it)
+                                        && !liveness.contains(it)
+                                        && !foundLemmas.contains(it));
         if (!others.isEmpty()) {
             out.addHeading("Proved claims");
             out.addItems(

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.internal.status;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.internal.prove.LivenessSection;
+import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.prove.ProvedSection;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.prover.ContractUse;
@@ -48,7 +49,10 @@ public record ClaimEvidence(
     private static final String SAMPLED_ERROR = "code that fails in a sampled execution";
 
     /// A successful proof, and the restrictions that were requested for it.
-    public record Proof(ProofRequest.Scope scope, ProofReport report) {
+    ///
+    /// @param search the attempt whose copy of the model has the found lemmas, if any are needed
+    public record Proof(
+            ProofRequest.Scope scope, ProofReport report, Optional<ProofDocument> search) {
 
         public Proof {
             assert report.isProved();
@@ -170,7 +174,9 @@ public record ClaimEvidence(
     }
 
     /// Adds the proved claims or the counterexample of a proof attempt.
-    public ClaimEvidence withProof(ProofRequest request, ProofReport report) {
+    public ClaimEvidence withProof(ProofRequest request, ProofDocument attempt) {
+        var report = attempt.proofReport();
+        var search = Optional.of(attempt).filter(ProofDocument::restsOnFoundLemmas);
         var names = new TreeSet<>(falseInSamples);
         report.omittedClaims().keySet().stream()
                 .filter(report::isKnownToBeFalse)
@@ -178,14 +184,15 @@ public record ClaimEvidence(
         var evidence =
                 new ClaimEvidence(
                                 violations, proofs, modelError, Collections.unmodifiableSet(names))
-                        .withOutcome(request, report);
+                        .withOutcome(request, report, search);
         return report.findings()
                 .safetyProof()
-                .map(it -> evidence.withOutcome(request, it))
+                .map(it -> evidence.withOutcome(request, it, search))
                 .orElse(evidence);
     }
 
-    private ClaimEvidence withOutcome(ProofRequest request, ProofReport report) {
+    private ClaimEvidence withOutcome(
+            ProofRequest request, ProofReport report, Optional<ProofDocument> lemmaSearch) {
         if (report.outcome() instanceof ProofOutcome.Violated violated) {
             var search = violated.search();
             if (search.verdict() instanceof Verdict.BrokenLink) {
@@ -215,7 +222,8 @@ public record ClaimEvidence(
         }
         var allProofs = new HashMap<>(proofs);
         report.provedClaims()
-                .forEach(name -> allProofs.put(name, new Proof(request.scope(), report)));
+                .forEach(name ->
+                        allProofs.put(name, new Proof(request.scope(), report, lemmaSearch)));
         return new ClaimEvidence(violations, Map.copyOf(allProofs), modelError, falseInSamples);
     }
 

@@ -110,7 +110,7 @@ public final class SummaryBuilder {
     /// Adds the report of a proof attempt, and the statuses that it establishes.
     public void addProof(ProofRequest request, ProofDocument document) {
         addProofReport(document.fullReport());
-        var evidence = ClaimEvidence.NONE.withProof(request, document.proofReport());
+        var evidence = ClaimEvidence.NONE.withProof(request, document);
         for (var claim : allClaims()) {
             var reason = document.proofReport().omittedClaims().get(claim.name());
             var unproved =

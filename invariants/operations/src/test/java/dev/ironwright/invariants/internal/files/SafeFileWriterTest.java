@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.services;
+package dev.ironwright.invariants.internal.files;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package dev.ironwright.workbench.services;
+package dev.ironwright.invariants.internal.files;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
