@@ -13,7 +13,7 @@ import dev.ironwright.invariants.induction.counterexample.ReachabilitySearch;
 import dev.ironwright.invariants.induction.counterexample.RelevanceAnalysis;
 import dev.ironwright.invariants.induction.domain.GlobalStateConverter;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
-import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.lemma.LemmaLanguage;

@@ -5,7 +5,7 @@ import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
-import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.prover.lemmas.LemmaProblem;
 import dev.ironwright.invariants.prover.lemmas.LemmaSearch;
 import dev.ironwright.invariants.prover.lemmas.ObligationRepair;

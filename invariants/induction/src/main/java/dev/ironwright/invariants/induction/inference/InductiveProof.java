@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.induction.inference;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.induction.lemma.Lemma;
 import dev.ironwright.invariants.induction.lemma.LemmaPrinter;
 import dev.ironwright.invariants.induction.sample.StateSample;

@@ -12,7 +12,7 @@ import dev.ironwright.invariants.induction.counterexample.ReachabilityResult;
 import dev.ironwright.invariants.induction.counterexample.ReachabilitySearch;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.domain.StateSpace;
-import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.lemma.LemmaLanguage;
 import dev.ironwright.invariants.induction.lemma.LemmaPrinter;

@@ -5,7 +5,6 @@ import dev.ironwright.invariants.induction.learner.Condition.Exists;
 import dev.ironwright.invariants.induction.learner.Condition.Junction;
 import dev.ironwright.invariants.induction.learner.Condition.Not;
 import dev.ironwright.invariants.induction.learner.Condition.Quorum;
-import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Invariant;

@@ -8,7 +8,6 @@ import dev.ironwright.invariants.induction.kind.NumberKind;
 import dev.ironwright.invariants.induction.kind.NumberKinds;
 import dev.ironwright.invariants.induction.learner.Condition.Atom;
 import dev.ironwright.invariants.induction.learner.Expression.Meaning;
-import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.Values;

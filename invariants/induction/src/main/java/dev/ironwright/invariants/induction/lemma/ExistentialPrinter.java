@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.lemma;
 
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;

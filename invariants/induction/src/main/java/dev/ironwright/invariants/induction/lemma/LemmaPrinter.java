@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.lemma;
 
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.protocols.Invariant;
 
 import java.util.ArrayList;

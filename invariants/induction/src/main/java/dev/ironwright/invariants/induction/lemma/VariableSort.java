@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.lemma;
 
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.invariants.induction.domain.InductionException;

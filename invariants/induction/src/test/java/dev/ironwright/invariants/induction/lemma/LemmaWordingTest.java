@@ -2,6 +2,7 @@ package dev.ironwright.invariants.induction.lemma;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import com.google.common.base.Splitter;
 
 import dev.ironwright.invariants.induction.sample.StateSample;

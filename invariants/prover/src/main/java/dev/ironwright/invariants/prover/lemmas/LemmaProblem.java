@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.prover.lemmas;
 
-import dev.ironwright.invariants.induction.lemma.JavaSourceFormatter;
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.system.SymbolicModel;

@@ -1,4 +1,4 @@
-package dev.ironwright.invariants.induction.lemma;
+package dev.ironwright.invariants.induction.learner;
 
 import dev.ironwright.protocols.Protocol;
 
