@@ -1,11 +1,13 @@
 package dev.ironwright.invariants.induction.learner;
 
 import dev.ironwright.invariants.induction.learner.Condition.Atom;
+import dev.ironwright.invariants.induction.learner.Condition.Not;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +17,93 @@ record Implication(List<Variable> variables, List<Condition> premises, Condition
     static Implication of(Lemma lemma) {
         var conditions = new ArrayList<>(lemma.conditions());
         conditions.sort(Comparator.comparingInt(Implication::rank));
-        var conclusion =
-                conditions.isEmpty() ? Condition.any(List.of()) : conditions.removeLast().negated();
-        return new Implication(lemma.variables(), conditions, conclusion);
+        int evidenceCount = Values.filter(conditions, it -> !it.isLocal()).size();
+        int end = Math.max(0, conditions.size() - Math.max(1, evidenceCount));
+        var conclusion = Condition.all(conditions.subList(end, conditions.size())).negated();
+        return new Implication(lemma.variables(), conditions.subList(0, end), conclusion);
+    }
+
+    /// Returns the same statement, with premises such as "the vote is present" where a reader
+    /// would not assume them.
+    Implication withStatedGuards() {
+        var stated = new LinkedHashSet<Condition>();
+        for (var premise : premises) {
+            if (premise instanceof Atom atom && isDenial(atom)) {
+                stated.addAll(presenceGuardsOf(atom));
+            }
+            stated.add(premise);
+        }
+        if (conclusion instanceof Not(Atom atom)) {
+            stated.addAll(Values.filter(presenceGuardsOf(atom), it -> !assumes(it)));
+            var guarded = new Implication(variables, List.copyOf(stated), atom.opposite());
+            if (guarded.assumesDefined(atom)) {
+                return guarded;
+            }
+        }
+        return new Implication(variables, List.copyOf(stated), conclusion);
+    }
+
+    private static List<Atom> presenceGuardsOf(Atom atom) {
+        return Values.filter(atom.predicate().guards(), it -> !it.predicate().is(Operation.LESS));
+    }
+
+    private boolean assumes(Atom guard) {
+        return premises.contains(guard)
+                || premises.stream()
+                        .anyMatch(it ->
+                                it instanceof Atom atom
+                                        && !isDenial(atom)
+                                        && atom.predicate().guards().contains(guard));
+    }
+
+    /// Returns true if the wording of the premises implies that the terms of an atom are defined.
+    boolean assumesDefined(Atom atom) {
+        return atom.predicate().guards().stream().allMatch(this::assumes);
+    }
+
+    /// Returns true if an atom is worded as a negation.
+    static boolean isDenial(Atom atom) {
+        return !atom.truth() && !atom.predicate().is(Operation.LESS);
+    }
+
+    /// Replaces a comparison with `true` or `false` by a test.
+    static Atom simplified(Atom atom) {
+        if (atom.predicate().is(Operation.EQUALS)
+                && atom.right().detail() instanceof Datum datum
+                && datum.object() instanceof Boolean value) {
+            var test = Atom.of(Operation.IS_TRUE, atom.left());
+            return value == atom.truth() ? test : test.opposite();
+        }
+        return atom;
+    }
+
+    /// Returns the operands of "a term is none of these constants", or else an empty list.
+    static List<Atom> excludedConstants(Condition condition) {
+        var atoms = condition.find(Atom.class);
+        boolean matches =
+                atoms.size() == condition.split(true).size()
+                        && condition.split(true).stream()
+                                .allMatch(it ->
+                                        it.negated() instanceof Atom atom
+                                                && atom.isEquation()
+                                                && atom.right().is(Operation.CONSTANT)
+                                                && atom.left().equals(atoms.getFirst().left()));
+        return matches ? atoms : List.of();
+    }
+
+    /// Returns the premise that the only two hosts of a lemma differ.
+    Optional<Condition> distinctness() {
+        boolean hasTwoHosts =
+                Values.filter(variables, it -> it.isComponent() && it.sort().isHost()).size() == 2
+                        && endpoints().isEmpty();
+        return premises.stream()
+                .filter(it ->
+                        hasTwoHosts
+                                && it.negated() instanceof Atom atom
+                                && atom.left().isEnvelopeField()
+                                && atom.right().isEnvelopeField()
+                                && sharedField(atom).equals(Optional.of("id")))
+                .findFirst();
     }
 
     /// The condition with the highest rank is negated, and becomes the conclusion.
@@ -98,9 +184,11 @@ record Implication(List<Variable> variables, List<Condition> premises, Condition
         return endpoints;
     }
 
-    /// Returns the premises that [#endpoints] does not account for.
+    /// Returns the premises that [#endpoints] and [#distinctness] do not account for.
     List<Condition> otherPremises() {
-        return Values.filter(premises, it -> !endpoints().containsValue(it));
+        return Values.filter(
+                premises,
+                it -> !endpoints().containsValue(it) && !distinctness().equals(Optional.of(it)));
     }
 
     /// Returns the capitalized noun for the values of a variable.

@@ -28,7 +28,19 @@ public final class LemmaSource {
     private static final int WIDTH = 92;
     private static final int CONTINUATION = 8;
     private static final Set<String> RESERVED =
-            Set.of("bounds", "holds", "clone", "finalize", "notify", "wait", "java", "dev");
+            Set.of(
+                    "bounds",
+                    "holds",
+                    "clone",
+                    "finalize",
+                    "notify",
+                    "notifyAll",
+                    "wait",
+                    "getClass",
+                    "hashCode",
+                    "toString",
+                    "java",
+                    "dev");
 
     private final Implication lemma;
     private final JavaSourceFormatter formatter;
@@ -79,12 +91,16 @@ public final class LemmaSource {
     /// Joins items with commas, on continuation lines if they exceed a width.
     public static String list(String opening, List<String> items, String closing, int width) {
         var line = opening + String.join(", ", items) + closing;
-        return line.length() <= width
-                ? line
-                : opening
-                        + "\n"
-                        + String.join(",\n", items).indent(CONTINUATION).stripTrailing()
-                        + closing;
+        if (line.length() <= width) {
+            return line;
+        }
+        boolean fitsOneLine = line.length() - opening.length() + CONTINUATION <= WIDTH;
+        return opening
+                + "\n"
+                + String.join(fitsOneLine ? ", " : ",\n", items)
+                        .indent(CONTINUATION)
+                        .stripTrailing()
+                + closing;
     }
 
     private void declare(Variable variable) {
@@ -94,6 +110,15 @@ public final class LemmaSource {
                         ? formatter.typeName(sort.type())
                         : generic(sort.isHost() ? At.class : Packet.class, sort);
         components.add(type + " " + nameOf(variable));
+    }
+
+    /// Declares the component with all hosts or packets of a sort, and returns its name.
+    private String declareAll(Sort sort) {
+        var noun = sort.type().getSimpleName();
+        var suffix = sort.isHost() ? "Host" : "Packet";
+        var name = nameOf(sort, noun + (noun.endsWith(suffix) ? "" : suffix) + "s");
+        components.add(generic(sort.isHost() ? Hosts.class : Packets.class, sort) + " " + name);
+        return name;
     }
 
     private String generic(Class<?> container, Sort sort) {
@@ -134,7 +159,10 @@ public final class LemmaSource {
     /// Returns the code that tests whether a condition with explicit guards has a truth value.
     private String code(Condition condition, boolean truth, int indent) {
         return switch (condition) {
-            case Atom atom -> code(atom.predicate(), atom.truth() == truth);
+            case Atom atom -> {
+                var test = Implication.simplified(atom);
+                yield code(test.predicate(), test.truth() == truth);
+            }
             case Not(var operand) -> code(operand, !truth, indent);
             case Junction(var isConjunction, var operands) -> {
                 var parts =
@@ -194,15 +222,7 @@ public final class LemmaSource {
                                             : it.isMap() ? "%s.keySet().stream()" : "%s.stream()";
                             return format.formatted(code(it, true));
                         })
-                        .orElseGet(() -> {
-                            var sort = variable.sort();
-                            var name = nameOf(sort, "Every" + sort.type().getSimpleName());
-                            components.add(
-                                    generic(sort.isHost() ? Hosts.class : Packets.class, sort)
-                                            + " "
-                                            + name);
-                            return name + ".stream()";
-                        });
+                        .orElseGet(() -> declareAll(variable.sort()) + ".stream()");
         return "%s.%s(%s ->\n%s%s)"
                 .formatted(source, method, nameOf(variable), " ".repeat(indent), test);
     }

@@ -1,12 +1,12 @@
 package dev.ironwright.invariants.induction.lemma;
 
-import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import com.google.common.base.Verify;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.SharedPart;
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;

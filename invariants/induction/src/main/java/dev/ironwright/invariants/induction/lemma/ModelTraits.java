@@ -1,12 +1,12 @@
 package dev.ironwright.invariants.induction.lemma;
 
-import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import com.google.common.collect.Maps;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.kind.NumberKinds;
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Constraint;

@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.induction.lemma;
 
-import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import com.google.common.primitives.ImmutableIntArray;
 
 import dev.ironwright.invariants.induction.domain.InductionException;
@@ -8,6 +7,7 @@ import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.formula.VariableRange;
+import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.In;
 import dev.ironwright.protocols.Packet;
