@@ -26,7 +26,7 @@ public final class Observations {
         for (var state : states) {
             var members = state.membersOf(sort);
             var previous = state.previousMembersOf(sort);
-            for (int i = 0; members != previous && i < members.length; i++) {
+            for (int i = 0; state.hasChanged(sort) && i < members.length; i++) {
                 if (i >= previous.length || !members[i].equals(previous[i])) {
                     result.values.add(members[i]);
                 }

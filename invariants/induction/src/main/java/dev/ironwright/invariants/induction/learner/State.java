@@ -49,6 +49,7 @@ public final class State {
         return predecessor == null ? Datum.NONE : predecessor.membersOf(sort);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean hasChanged(Sort sort) {
         return membersOf(sort) != previousMembersOf(sort);
     }
