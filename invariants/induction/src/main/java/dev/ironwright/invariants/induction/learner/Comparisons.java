@@ -58,7 +58,7 @@ final class Comparisons {
         var atom = (Atom) (condition instanceof Not(var operand) ? operand : condition);
         int total = Literal.BASE_COST + cost;
         for (var operand : atom.predicate().operands()) {
-            total += operand.is(Operation.CALL) && operand.rawType() != boolean.class ? 2 : 0;
+            total += operand.is(Operation.CALL) ? 2 : 0;
         }
         literals.add(new Literal(condition, total));
     }
@@ -83,8 +83,8 @@ final class Comparisons {
         return term.kind().isCounter()
                 || term.is(Operation.SIZE)
                 || hints.orderedFields().stream()
-                        .map(vocabulary.kinds()::ofMember)
-                        .flatMap(it -> Stream.of(it, it.element(), it.key()))
+                        .flatMap(name -> { var kind = vocabulary.kinds().ofMember(name.replace(".length", ""));
+ return name.endsWith(".length") ? Stream.of(kind.key()) : Stream.of(kind, kind.element()); })
                         .anyMatch(term.kind()::isSameAs);
     }
 
@@ -136,7 +136,7 @@ final class Comparisons {
             addBoth(Atom.less(term, vocabulary.constant(1)), 5 + cost, 5 + cost);
             addBoth(Atom.less(term, zero), 6 + cost, 6 + cost);
             if (cost > 0) {
-                addBoth(Atom.equal(term, zero), 12, 10);
+                addBoth(Atom.equal(term, zero), UNLIKELY, UNLIKELY - 4);
             }
         }
         add(Atom.atLeast(term, vocabulary.constant(2)), LAST_RESORT);
@@ -184,7 +184,7 @@ final class Comparisons {
         if (!a.isList() && Vocabulary.isKeyOf(a, b) && !Vocabulary.rangesOver(b, a)) {
             addBoth(Atom.of(Operation.CONTAINS, a, b), 0, 0);
         }
-        if (hasRole(a, hints.orderedRoles()) && b.isNumber()) {
+        if (a.isHost() && a.observations().roles().size() == 1 && b.isNumber()) {
             var index = vocabulary.indexOf(a);
             var modulus = hints.moduli().get(Iterables.getOnlyElement(a.observations().roles()));
             if (modulus != null && a.slots() == b.slots()) {
@@ -203,6 +203,7 @@ final class Comparisons {
                 add(Atom.equal(Vocabulary.sizeOf(a), b).opposite(), LAST_RESORT);
             } else if (a.isNumber() && (a.kind().isCounter() || a.is(Operation.SIZE))) {
                 add(Atom.equal(a, b).opposite(), LAST_RESORT);
+ addBoth(Atom.less(a, b), LAST_RESORT, LAST_RESORT);
             }
         }
     }
@@ -215,7 +216,7 @@ final class Comparisons {
                                 || a.isEnvelopeField() && a.fieldName().equals("state"));
         boolean comparesTests =
                 type == boolean.class && (a.is(Operation.CALL) || b.is(Operation.CALL));
-        if (!a.isComparableWith(b) || type == Optional.class || isTrivial || comparesTests) {
+if (!a.isComparableWith(b) || type == Optional.class || isTrivial || comparesTests) {
             return;
         }
         if (a.isHost()) {
@@ -237,14 +238,15 @@ final class Comparisons {
         if (a.isOrdered()) {
             int cost =
                     Math.min(costOfOrder(a), costOfOrder(b))
-                            + (isPartOfOrdered(a) && isPartOfOrdered(b) ? 4 : 0);
+                            + (isPartOfOrdered(a) && isPartOfOrdered(b) ? 12 : 0);
             addBoth(Atom.less(a, b), cost + 1, cost);
         }
         if (a.isNumber() && (a.kind().isCounter() || a.is(Operation.SIZE))) {
             addBoth(Atom.equal(b, successorOf(a)), UNLIKELY, 9);
             add(Atom.less(successorOf(a), b), 12);
         } else if (hasRole(a, hints.orderedRoles())) {
-            addBoth(Atom.less(vocabulary.indexOf(a), vocabulary.indexOf(b)), 3, 2);
+            int cost = hints.moduli().isEmpty() ? 2 : UNLIKELY;
+ addBoth(Atom.less(vocabulary.indexOf(a), vocabulary.indexOf(b)), cost + 1, cost);
         } else if (a.isList()) {
             addBoth(Atom.of(Operation.IS_PREFIX, a, b), 6, -1);
         } else if (a.isSet()) {

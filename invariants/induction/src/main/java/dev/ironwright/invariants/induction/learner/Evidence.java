@@ -52,7 +52,22 @@ final class Evidence {
         return subjects.computeIfAbsent(variables, _ -> new Subject(variables, vocabulary));
     }
 
-    /// Returns the literals that a component, with some of its elements, lacks evidence.
+    List<Literal> literalsOf(Signature signature) {
+        var components = signature.components();
+        var literals = new ArrayList<Literal>();
+        // The shared or ghost variables may complete what a host knows.
+        boolean isOneSubject = components.size() == 1 || signature.variables().size() == 2 && components.getFirst().sort().isHost() && components.getLast().sort().kind() == Sort.Kind.VARIABLES;
+        if (isOneSubject) { literals.addAll(conclusionsAbout(signature.variables())); }
+        if (components.size() == 2) { components.forEach(it -> literals.addAll(possibilitiesOf(it))); }
+        return literals;
+    }
+
+    /// Returns true if hosts stop voting for some packets once they have passed their ballots.
+    boolean hasBallots() {
+        return vocabulary.sorts().stream().anyMatch(it -> it.isPacket() && !hints.countedMessages().contains(it) && !possibilitiesOf(new Variable(0, it)).isEmpty());
+    }
+
+    /// Returns the literals that a subject lacks evidence.
     List<Literal> conclusionsAbout(List<Variable> variables) {
         var subject = subjectOf(variables);
         var conclusions = new ArrayList<Literal>();
@@ -103,7 +118,7 @@ final class Evidence {
         var literals = new ArrayList<Literal>();
         for (var pattern : new WitnessPatterns(vocabulary, hints, subject, witness).find()) {
             var conditions = pattern.conditions();
-            int cost = PROVENANCE_COST + 3 * pattern.cost() + (sort.isHost() ? RARE : 0);
+            int cost = PROVENANCE_COST + 3 * pattern.cost() - (pattern.order().isPresent() ? RARE : 0) + (sort.isHost() ? RARE : 0);
             // The senders that a host has collected are the usual start of a certificate.
             boolean isCollected =
                     pattern.equations().stream()
@@ -113,7 +128,7 @@ final class Evidence {
             literals.add(
                     new Literal(
                             Condition.exists(witness, Condition.all(conditions)),
-                            isCollected ? PROVENANCE_COST + pattern.cost() : cost));
+                            isCollected ? CERTIFICATE_COST + pattern.cost() : cost));
             boolean carriesData =
                     Condition.all(conditions).find(Atom.class).stream()
                             .anyMatch(it -> !it.left().isHost());
@@ -132,7 +147,7 @@ final class Evidence {
                         quorums(
                                 vote.member,
                                 vote.condition,
-                                CERTIFICATE_COST - 1 + pattern.cost())) {
+                                CERTIFICATE_COST - 1 + pattern.cost() + 4 * (pattern.freeCount() - 1))) {
                     var body = Condition.all(Values.append(conditions, quorum.condition()));
                     literals.add(new Literal(Condition.exists(witness, body), quorum.cost()));
                 }
@@ -214,7 +229,7 @@ final class Evidence {
                     && subject.isLasting(member, atom)) {
                 int cost =
                         PROGRESS_COST
-                                + (atom.predicate().is(Operation.LESS) ? 0 : 3)
+                                + (atom.predicate().is(Operation.LESS) && !atom.left().is(Operation.SIZE) ? 0 : hasBallots() ? 2 * RARE : 3)
                                 + (atom.slots() == 1 << Variable.MEMBER ? RARE : 0);
                 literals.addAll(quorums(member, atom, cost));
                 // A member has reached a number, and has never reported a lower one.
@@ -225,10 +240,7 @@ final class Evidence {
                     var both = Condition.all(List.of(atom, vote.condition.negated()));
                     if (vote.pattern.order().orElseThrow().right().equals(atom.right())
                             && subject.isLasting(member, both)) {
-                        literals.addAll(quorums(member, both, cost + vote.cost));
-                    }
-                }
-            }
+                        literals.addAll(quorums(member, both, cost + vote.cost + (hasBallots() ? RARE : 0))); } } }
         }
         return literals;
     }
@@ -239,7 +251,7 @@ final class Evidence {
     }
 
     /// Returns the literals that a quorum has voted for a component, or still can.
-    List<Literal> possibilitiesOf(Variable component) {
+    private List<Literal> possibilitiesOf(Variable component) {
         return possibilities.computeIfAbsent(
                 subjectOf(List.of(component)),
                 subject -> {
@@ -247,8 +259,7 @@ final class Evidence {
                     for (var vote : votesFor(subject)) {
                         if (vote.pattern.freeCount() <= 1
                                 && !vote.pattern.isBehind()
-                                && !vote.message.equals(subject.sort())
-                                && !hints.thresholdsOf(vote.member.sort()).isEmpty()) {
+                                && !vote.message.equals(subject.sort()) && !hints.thresholdsOf(vote.member.sort()).isEmpty()) {
                             literals.addAll(possibilitiesOf(subject, vote));
                         }
                     }
@@ -272,7 +283,7 @@ final class Evidence {
                                         + vote.cost
                                         + (term.guards().isEmpty() ? 0 : RARE)
                                         + (field.guards().isEmpty() ? 0 : 4)
-                                        + (subject.sort().isPacket() ? 0 : 4);
+                                        + (subject.sort().isPacket() ? 0 : 8) + (hints.countedMessages().contains(subject.sort()) ? RARE : 0);
                         literals.addAll(quorums(vote.member, mayVote, cost));
                     }
                 }

@@ -20,10 +20,10 @@ public final class Learner {
     /// Each level is searched in all signatures before the next, which takes much longer.
     private static final List<Integer> COST_LEVELS = List.of(20, 30, 40, 47, 54, 62, 72);
 
-    private static final int QUICK_SAMPLES = 15_000;
+    private static final int QUICK_SAMPLES = 4_000;
 
     /// A state that refutes a candidate after so many others is remembered as a rare one.
-    private static final int COMMON_SAMPLES = 3_000;
+    private static final int COMMON_SAMPLES = 1_000;
 
     /// Evidence usually lasts, so an old tuple is tested again only in every so many states.
     private static final int EVIDENCE_PERIOD = 16;
@@ -114,14 +114,8 @@ public final class Learner {
                 Values.filter(
                         vocabulary.termsOf(signature.variables()), it -> !joined.contains(it));
         var literals = new ArrayList<>(Comparisons.of(terms, vocabulary, hints));
-        var components = signature.components();
-        if (components.size() == 1) {
-            literals.addAll(evidence.conclusionsAbout(signature.variables()));
-        }
-        if (components.size() == 2) {
-            components.forEach(it -> literals.addAll(evidence.possibilitiesOf(it)));
-        }
-        return literals;
+        literals.addAll(evidence.literalsOf(signature));
+ return evidence.hasBallots() ? new Anchoring(vocabulary, hints).applyTo(literals, signature) : literals;
     }
 
     private Candidate candidateOf(Lemma lemma) {

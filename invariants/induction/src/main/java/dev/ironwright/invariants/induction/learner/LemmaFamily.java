@@ -64,7 +64,7 @@ final class LemmaFamily {
     void forbid(Lemma lemma) {
         var bits = new BitSet();
         for (int i = 0; i < conditions.length; i++) {
-            bits.set(i, lemma.conditions().contains(conditions[i]));
+            bits.set(i, lemma.conditions().containsAll(conditions[i].split(true)));
             unusable.set(
                     i, !conditions[i].helperMethods().stream().allMatch(HelperMethod::isUsable));
         }
@@ -125,12 +125,11 @@ final class LemmaFamily {
     }
 
     private Lemma lemmaOf(BitSet chosen) {
-        var selected = new ArrayList<Condition>(signature.joins());
-        chosen.stream().forEach(i -> selected.add(conditions[i]));
-        selected.sort(Comparator.comparing(it -> !it.isLocal()));
+        var selected = new LinkedHashSet<Condition>(signature.joins());
+ chosen.stream().forEach(i -> selected.addAll(conditions[i].split(true)));
+ var localFirst = selected.stream().sorted(Comparator.comparing(it -> !it.isLocal())).toList();
         return new Lemma(
-                signature.variables(),
-                selected,
+                signature.variables(), localFirst,
                 signature.cost() + chosen.stream().map(i -> costs[i]).sum());
     }
 }

@@ -1,5 +1,8 @@
 package dev.ironwright.invariants.induction.learner;
 
+import java.util.Map;
+import java.util.HashMap;
+
 import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.protocols.Values;
 
@@ -41,7 +44,7 @@ final class Subject {
     }
 
     private final List<Variable> variables;
-    private final List<Expression> terms;
+    private final List<Expression> terms; private final Map<State, List<State>> histories = new HashMap<>();
     private final List<Example> examples = new ArrayList<>();
 
     Subject(List<Variable> variables, Vocabulary vocabulary) {
@@ -91,16 +94,16 @@ final class Subject {
         boolean isReached = false;
         for (var example : examples) {
             Work.LEMMA_BINDING.charge(12);
-            for (int i = 0; i < example.state.membersOf(host.sort()).length; i++) {
+            var history = histories.computeIfAbsent(example.state, it -> List.of(it, it.earlier(4), it.earlier(16), it.earlier(100)));
+ for (int i = 0; i < example.state.membersOf(host.sort()).length; i++) {
                 boolean holdsLater = true;
-                for (int steps : new int[] {0, 4, 16, 100}) {
-                    var state = example.state.earlier(steps);
+                for (var state : history) {
                     example.tuple[host.slot()] = state.membersOf(host.sort())[i];
                     boolean holds = condition.holds(example.tuple, state);
                     if (holds && !holdsLater) {
                         return false;
                     }
-                    isReached |= steps > 0 && holdsLater && !holds;
+                    isReached |= !state.equals(example.state) && holdsLater && !holds;
                     holdsLater = holds;
                 }
             }

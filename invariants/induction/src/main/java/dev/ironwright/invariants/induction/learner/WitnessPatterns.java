@@ -28,7 +28,7 @@ final class WitnessPatterns {
 
         int cost() {
             return Math.clamp(3 + 2L * freeCount - equations.size(), 0, 6)
-                    + (order.isPresent() ? 2 : 0);
+                    + (order.isPresent() ? 10 : 0);
         }
 
         boolean uses(Expression term) {
@@ -132,7 +132,8 @@ final class WitnessPatterns {
                         Values.filter(
                                 subject.terms(),
                                 it -> !it.is(Operation.CALL) && field.isComparableWith(it)));
-        if (field.rawType().isEnum() && partners.isEmpty()) {
+        if (hints.broadcastMessages().contains(subject.sort())) { partners.removeIf(it -> it.isEnvelopeField() && it.fieldName().equals("destination")); }
+ if (field.rawType().isEnum() && partners.isEmpty()) {
             List.of(field.rawType().getEnumConstants())
                     .forEach(it -> partners.add(vocabulary.constant(it)));
         }
@@ -151,7 +152,7 @@ final class WitnessPatterns {
                         Atom.atLeast(field, term),
                         Atom.atLeast(term, field),
                         Atom.less(field, term))
-                : List.of(Atom.atLeast(field, term));
+                : List.of(Atom.atLeast(field, term), Atom.atLeast(term, field));
     }
 
     private List<WitnessPattern> extended(
