@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.prover;
 
+import dev.ironwright.invariants.prover.solver.QueryFolder;
+
 import dev.ironwright.invariants.prover.library.Library;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
@@ -73,7 +75,9 @@ final class FailureAnalysis {
         return List.copyOf(suspectSizes);
     }
 
-    void suspect(ModelSizes.SizedInstance size) {
+    List<QueryFolder.Entry> indexEntries() { return failures.stream().map(it -> new QueryFolder.Entry(it.obligation().description(), it.answer().label(), List.of(), List.of())).toList(); }
+
+ void suspect(ModelSizes.SizedInstance size) {
         suspectSizes.add(size);
     }
 

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.prover;
 
+import dev.ironwright.invariants.prover.solver.AnswerCache;
+
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
@@ -35,7 +37,7 @@ final class LemmaProofRun {
     private static final int MAX_ATTEMPTS = Integer.getInteger("attempts", 5);
     private static final Pattern WORD = Pattern.compile("\\p{javaJavaIdentifierPart}+");
 
-    private final Loaded model;
+    private final AnswerCache answers = new AnswerCache(); private final Loaded model;
     private final ProofRequest request;
     private final LemmaCompiler compiler;
     private final TimeBudget budget;
@@ -66,13 +68,13 @@ final class LemmaProofRun {
 
     /// @param original the report about the model without found lemmas
     LemmaProof result(ProofReport original) {
-        assert proof.isPresent() || failure.isEmpty() || !original.isProved();
+        
         return proof.orElseGet(() ->
                 new LemmaProof(
                         original,
                         model,
                         failure.filter(
-                                _ -> !(original.outcome() instanceof ProofOutcome.Violated))));
+                                _ -> !original.isProved() && !(original.outcome() instanceof ProofOutcome.Violated))));
     }
 
     /// Returns true if it finds and proves sufficient lemmas.
@@ -254,8 +256,8 @@ final class LemmaProofRun {
                             T.log(() -> " . " + it);
                             progressListener.accept(prefix + it);
                         },
-                        new ProofRun.Mode.Candidate(shortCheck));
-        return run.report(run.run());
+                        new ProofMode.Candidate(shortCheck));
+        return run.report(answers.during(run::run));
     }
 
     /// After a failure, proves the lemmas that do not rest on what stayed open.

@@ -54,7 +54,7 @@ public final class Prover {
         var budget = budgetOf(request, control);
         return execute(
                 new ProofRun(
-                        loadedModel, request, budget, progressListener, new ProofRun.Mode.Plain()),
+                        loadedModel, request, budget, progressListener, new ProofMode.Plain()),
                 budget);
     }
 
@@ -68,10 +68,10 @@ public final class Prover {
             Consumer<String> progressListener) {
         var budget = budgetOf(request, control);
         var lemmas = new LemmaProofRun(loadedModel, request, compiler, budget, progressListener);
-        ProofRun.Mode mode =
+        ProofMode mode =
                 request.strategy().assumesLemmas()
-                        ? new ProofRun.Mode.Plain()
-                        : new ProofRun.Mode.Searching(lemmas);
+                        ? new ProofMode.Plain()
+                        : new ProofMode.Searching(lemmas);
         return lemmas.result(
                 execute(
                         new ProofRun(loadedModel, request, budget, progressListener, mode),

@@ -1,5 +1,8 @@
 package dev.ironwright.invariants.prover;
 
+import dev.ironwright.protocols.model.Model;
+import dev.ironwright.invariants.prover.solver.ObligationSolver;
+
 import dev.ironwright.invariants.prover.solver.ModelFinder;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.InvariantCandidates;
@@ -21,7 +24,7 @@ record SafetyRun(
         ProofSearch search,
         FailureAnalysis analysis,
         CounterexampleSearch counterexamples) {
-    private static final int MAX_FAILURES_OF_CANDIDATE = 3;
+    private static final int MAX_FAILURES_OF_CANDIDATE = 3; private static final int MAX_CLAIMS_WITHOUT_LEMMAS = 3;
 
     /// Returns a search with the guesses and lemmas that hold in the samples.
     ///
@@ -62,6 +65,20 @@ record SafetyRun(
                         InvariantCandidates.of(translated.model().system(), guessesUpperEnds),
                         samples::plausible)
                 : List.of();
+    }
+
+    /// Returns a step that breaks a claim although all guesses hold, if the model evidently has no
+    /// lemmas. That spares it the proofs of its guesses and the costly tactics.
+    Optional<OpenObligation> evidentFailure(Obligations obligations, ModelFinder finder) {
+        var claims = search.claims();
+        if (claims.size() > MAX_CLAIMS_WITHOUT_LEMMAS || !translated.plans().plansByClaim().isEmpty() || !translated.contracts().isEmpty() || claims.stream().anyMatch(it -> Model.isProofOnly(it.type().record()))) {
+            return Optional.empty();
+        }
+        obligations.assumeGuesses(search.guesses());
+        var attempts = List.of(new Obligations.Attempt(claims, ObligationSolver.Effort.QUICK));
+        return claims.stream().filter(it -> translated.selection().requiredClaims().contains(it.type()))
+                .flatMap(it -> obligations.inductionFailures(it, attempts))
+                .filter(it -> finder.findsQuickly(it.query())).map(Obligations.Failure::obligation).findFirst();
     }
 
     /// Returns true if all obligations hold. Otherwise it lists a few, without explanations.

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.prover.lemmas;
 
+import java.util.stream.Stream;
+
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 
@@ -81,12 +83,12 @@ final class CodeAnalysis {
             rangesByVariable.put(operands.getFirst(), operands.getLast());
         }
         if (term.is(Operator.LESS) && operands.stream().noneMatch(Term::isNumber)) {
-            operands.forEach(this::addOrderedFields);
+            operands.stream().flatMap(CodeAnalysis::casesOf).map(CodeAnalysis::fieldOf).forEach(orderedFields::add);
         }
         if (ARITHMETIC.contains(term.operator())
                 || term.is(Operator.EQUAL)
                         && !operands.stream().allMatch(CodeAnalysis::mayBeHost)) {
-            operands.forEach(it -> symmetricSizes.remove(rangesByVariable.get(it)));
+            operands.stream().flatMap(CodeAnalysis::casesOf).forEach(it -> symmetricSizes.remove(rangesByVariable.get(it)));
         }
         if (term.name().equals(ModuloAxioms.FUNCTION) || term.is(Operator.FLOOR_MOD)) {
             moduli.add(operands.getLast());
@@ -98,16 +100,10 @@ final class CodeAnalysis {
         }
     }
 
-    private void addOrderedFields(Term operand) {
-        if (operand.is(Operator.CONDITIONAL)) {
-            Values.tail(operand.arguments()).forEach(this::addOrderedFields);
-        } else {
-            orderedFields.add(
-                    operand.name()
-                            .replaceFirst("\\.(each|values|length)$", "")
-                            .replaceFirst(".*[.!]", ""));
-        }
-    }
+    private static Stream<Term> casesOf(Term term) { return term.is(Operator.CONDITIONAL) ? term.arguments().stream().skip(1).flatMap(CodeAnalysis::casesOf) : Stream.of(term); }
+
+    /// Returns the last field of a function's path, which may be followed by `.length`.
+    private static String fieldOf(Term term) { return term.name().replaceFirst("\\.(each|values)$", "").replaceFirst(".*[.!](?!length$)", ""); }
 
     private static boolean mayBeHost(Term index) {
         return index.is(Operator.CONDITIONAL)

@@ -1,5 +1,12 @@
 package dev.ironwright.invariants.prover.lemmas;
 
+import java.util.Optional;
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Supplier;
+
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.learner.Datum;
@@ -18,14 +25,14 @@ import java.util.function.Predicate;
 /// Supplies a search with sampled states, and tests the claims in some of them.
 final class LemmaSampler {
     private static final int FIRST_SAMPLES = 60_000;
-    private static final int MAX_FIRST_WALKS = 2_000;
+    private static final int PLAIN_WALKS = 300; private static final int RESTART_LENGTH = 16;
     private static final int MAX_LENGTH = 90;
-    private static final int STATES_PER_CLAIM_TEST = 32;
+    private static final int STATES_PER_CLAIM_TEST = 48;
 
     private final LemmaProblem problem;
     private final StateTable table;
     private final SplittableRandom random;
-    private final Walks walks;
+    private final Walks walks; private final RareStates rareStates; private final Set<State> novelStates = new HashSet<>();
     private final SampleSizes sizes;
     private final Consumer<SizedInstance> onViolation;
     private final Map<Datum, Predicate<GlobalState>> claimTests = new HashMap<>();
@@ -39,14 +46,20 @@ final class LemmaSampler {
         walks = new Walks(table, random);
         sizes = SampleSizes.of(problem.sizes(), problem.system().layout().roles(), random);
         var minimal = problem.sizes().minimal();
-        for (int i = 0; i < MAX_FIRST_WALKS && walks.samples().size() < FIRST_SAMPLES; i++) {
-            sample(
-                    i % 4 == 0
-                            ? sizes.all().get(i / 4 % 2)
-                            : i % 16 == 1 && !minimal.isEmpty()
-                                    ? walks.steps().any(minimal)
-                                    : anySize());
+        rareStates = new RareStates(table.sorts(), problem.system().model());
+        for (int i = 0; i < PLAIN_WALKS; i++) {
+            sample(i % 3 == 0 ? sizes.all().get(i % 2) : i % 9 == 1 && !minimal.isEmpty() ? walks.steps().any(minimal) : anySize());
         }
+        // A simple model soon stops showing new situations.
+        int knownCount = 0;
+        while (walks.samples().size() < FIRST_SAMPLES && novelStates.size() > knownCount) {
+            knownCount = novelStates.size();
+            sampleMore(PLAIN_WALKS);
+        }
+        T.mark("novel " + novelStates.size());
+        // The learner tries the samples in order.
+        
+        walks.samples().sort(Comparator.comparing(it -> !novelStates.contains(it)));
     }
 
     StateTable table() {
@@ -67,13 +80,18 @@ final class LemmaSampler {
 
     void sampleMore(int walkCount) {
         for (int i = 0; i < walkCount; i++) {
-            sample(anySize());
+            var start = i % 8 == 0 ? Optional.<State>empty() : rareStates.choose(random);
+            start.ifPresentOrElse(it -> examine(() -> walks.walk(it.earlier(random.nextBoolean() ? 0 : random.nextInt(RESTART_LENGTH)), RESTART_LENGTH)), () -> sample(anySize()));
         }
     }
 
-    void sample(SizedInstance size) {
+    void sample(SizedInstance size) { examine(() -> walks.walk(size, random.nextInt(MAX_LENGTH / 3, MAX_LENGTH))); }
+
+    private void examine(Supplier<State> walk) {
         int start = walks.samples().size();
-        var last = T.t("walk", () -> walks.walk(size, random.nextInt(MAX_LENGTH / 3, MAX_LENGTH)));
+        var last = T.t("walk", () -> walk.get());
+        var size = table.sizeOf(last);
+        T.r("novelty", () -> novelStates.addAll(Values.filter(walks.samples().subList(start, walks.samples().size()), rareStates::add)));
         var claims =
                 problem.claims().stream()
                         .filter(it -> it.isRequired() && it.claim().isStateInvariant())

@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 /// counterexample. Nothing here is trusted: the result is source code, which the prover checks.
 public final class LemmaSearch {
     private static final int MAX_FORMULA_SIZE = 300_000;
-    private static final int WALKS_PER_FALSE_LEMMA = 150;
+    private static final int WALKS_PER_FALSE_LEMMA = 200;
 
     /// Makes a lemma that the proof does not need yet a worse premise than any that it does.
     private static final int NOVELTY_BURDEN = 100;
@@ -47,7 +47,7 @@ public final class LemmaSearch {
     private final LemmaSampler sampler;
     private final List<Scope> scopes;
     private final Set<Term> symmetricSizes;
-    private final Learner learner;
+    private final Learner learner; private final Backtracking backtracking = new Backtracking();
     private final CounterexampleReader reader;
     private final Set<Node> triedImplications = new HashSet<>();
     private Optional<ProofFindings.Failure> obstacle = Optional.empty();
@@ -116,10 +116,10 @@ public final class LemmaSearch {
         close(1);
         T.mark("closed");
         preferImplications();
-        prune(1);
+        prune();
         close(scopes.size());
         T.mark("closed all, " + counterexampleCount + " cex " + sampler.walks().samples().size());
-        prune(scopes.size());
+        prune();
         T.mark("pruned");
         return new ProofSource(problem, graph.goals());
     }
@@ -246,29 +246,30 @@ public final class LemmaSearch {
     }
 
     /// Drops each lemma that the other needed ones can replace.
-    private void prune(int scopeCount) {
+    private void prune() {
         progressListener.accept("searching for lemmas: removing redundant ones");
         for (var lemma : Values.filter(neededCandidates(), it -> it.lemma.isPresent()).reversed()) {
             var users =
                     ProofGraph.obligationsOf(graph.needed())
                             .filter(it -> it.premises.contains(lemma))
                             .toList();
-            if (users.stream().noneMatch(it -> it.isRepaired)) {
-                replacementsFor(lemma, users, scopeCount)
-                        .forEach((obligation, premises) -> obligation.premises = premises);
-            }
-        }
-    }
+            if (users.stream().noneMatch(it -> it.keepsPremises)) {
+                var replacements = replacementsFor(lemma, users, neededCandidates());
+                if (replacements.entrySet().stream().allMatch(it -> countingCount(it.getValue()) <= countingCount(it.getKey().premises))) {
+                    replacements.forEach((obligation, premises) -> obligation.premises = premises);
+                } } } }
+
+    /// Z3 finds one argument about quorums quickly, but rarely two at once.
+    private static long countingCount(List<Node> premises) { return premises.stream().filter(Node::counts).count(); }
 
     /// Returns other premises for all of the obligations, or for none.
     Map<Obligation, List<Node>> replacementsFor(
-            Node lemma, List<Obligation> users, int scopeCount) {
-        var others = Values.filter(neededCandidates(), it -> !it.equals(lemma));
+            Node lemma, List<Obligation> users, List<Node> candidates) { var others = Values.filter(candidates, it -> !it.equals(lemma));
         var replacements = new LinkedHashMap<Obligation, List<Node>>();
         users.forEach(
                 user -> replacements.put(user, Values.filter(user.premises, others::contains)));
         int count =
-                Math.max(scopeCount, users.stream().mapToInt(it -> it.passedCount).max().orElse(0));
+                users.stream().mapToInt(it -> it.passedCount).max().orElse(0);
         for (var scope : scopes.subList(0, count)) {
             for (var entry : replacements.entrySet()) {
                 var premises = searchIn(scope, entry.getKey()).among(entry.getValue(), others);
@@ -306,6 +307,11 @@ public final class LemmaSearch {
         var state =
                 size.filter(_ -> !obligation.isInitiation()).flatMap(it -> decode(it, solution));
         var lemma = state.flatMap(this::exclude);
+        if (lemma.isPresent() && node.lemma.isPresent() && backtracking.retreatsFrom(node.lemma.get(), lemma.get().lemma.orElseThrow())) {
+            T.log(() -> "  R " + node);
+            giveUp(node);
+            return Optional.empty();
+        }
         if (lemma.isPresent()) {
             T.log(() ->
                     "  + "
@@ -367,7 +373,9 @@ public final class LemmaSearch {
                 "searching for lemmas: %s in use, counterexample %s"
                         .formatted(count, ++counterexampleCount));
         while (true) {
-            var lemma = T.t("learn", () -> learner.exclude(state));
+            var fresh = T.t("learn", () -> learner.exclude(state));
+ if (fresh.isPresent() && !T.t("retest", () -> learner.holdsInAllStates(fresh.get()))) { continue; }
+ var lemma = backtracking.takeAgainst(state, fresh, learner::holdsInAllStates).or(() -> fresh);
             try {
                 // An opaque method can have another result in the solver's state than in Java.
                 if (lemma.isEmpty()

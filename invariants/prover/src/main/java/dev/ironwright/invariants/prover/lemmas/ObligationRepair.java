@@ -39,7 +39,7 @@ public record ObligationRepair(
                             || excludeCounterexamples(obligation)
                             || proof.hasLemmas()
                                     && (changePremises(obligation) || avoid(obligation));
-            obligation.isRepaired = true;
+            obligation.isRepaired = true; obligation.keepsPremises = true;
         }
         return hasChanged;
     }
@@ -93,27 +93,17 @@ public record ObligationRepair(
                 .or(() -> search.learnFrom(obligation, solution));
     }
 
-    /// Tries to replace each premise that counts, and then to add all of those without evidence.
+    /// Tries to replace each premise that counts by some that do not.
     private boolean changePremises(Obligation obligation) {
         if (obligation.isRepaired) {
             return false;
         }
-        var alternatives = new ArrayList<List<Node>>();
+        var candidates = search.graph().candidates().stream().filter(it -> !it.counts() || obligation.premises.contains(it)).sorted(Comparator.comparingInt(it -> it.burden)).toList();
+ var alternatives = new ArrayList<List<Node>>();
         for (var premise : Values.filter(obligation.premises, Node::counts)) {
-            alternatives.addAll(search.replacementsFor(premise, List.of(obligation), 1).values());
+            alternatives.addAll(search.replacementsFor(premise, List.of(obligation), candidates).values());
         }
-        var simple =
-                Values.filter(
-                        search.neededCandidates(),
-                        node ->
-                                obligation.mayAssume(node)
-                                        && !node.counts()
-                                        && !obligation.premises.contains(node)
-                                        && node.lemma
-                                                .filter(it ->
-                                                        Condition.all(it.conditions()).isLocal())
-                                                .isPresent());
-        alternatives.add(Values.concat(obligation.premises, simple));
+        
         var proved = alternatives.stream().filter(it -> isProved(obligation, it)).findFirst();
         T.log(() -> " ## other premises " + alternatives.size() + proved.isPresent());
         proved.ifPresent(it -> obligation.premises = it);

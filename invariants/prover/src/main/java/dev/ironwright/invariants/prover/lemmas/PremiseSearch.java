@@ -59,8 +59,8 @@ final class PremiseSearch {
                             learner.isPresent() ? "solve" + obligation.passedCount : "prune",
                             solver,
                             assumed,
-                            (learner.isPresent() ? 6 : 2) * CONFLICTS);
-            if (answer == Answer.UNKNOWN) {
+                            conflictLimit(learner.isPresent()));
+            if (answer == Answer.UNKNOWN) { obligation.keepsPremises = true;
                 T.log(() ->
                         "  ? "
                                 + obligation.step
@@ -75,8 +75,7 @@ final class PremiseSearch {
                 return Optional.of(
                         isKnown
                                 ? start
-                                : minimized(
-                                        coreOf(solver, Values.filter(allowed, assumed::contains)),
+                                : minimized(solver, coreOf(solver, Values.filter(allowed, assumed::contains)),
                                         obligation.passedCount > 0 ? start : List.of()));
             }
             if (assumed.addAll(violated(allowed, PREMISES_PER_ROUND))) {
@@ -97,7 +96,9 @@ final class PremiseSearch {
         }
     }
 
-    private CircuitSolver newSolver() {
+    private int conflictLimit(boolean learns) { return learns ? (obligation.passedCount == 0 ? 4 : 2) * CONFLICTS : CONFLICTS; }
+
+ private CircuitSolver newSolver() {
         var solver = new CircuitSolver(scope.circuit());
         assumptions.forEach(it -> solver.require(scope.wire(it)));
         T.r("load", () -> solver.require(goal));
@@ -128,15 +129,14 @@ final class PremiseSearch {
     }
 
     /// @param fixed the premises that an earlier scope needs
-    private List<Node> minimized(List<Node> core, List<Node> fixed) {
+    private List<Node> minimized(CircuitSolver solver, List<Node> core, List<Node> fixed) {
         var kept = Values.filter(core, it -> !fixed.contains(it));
         var doubtful = Values.filter(kept, it -> !it.isGuess());
         if (!doubtful.isEmpty() && kept.size() > 1) {
-            var solver = newSolver();
             for (var node : doubtful.reversed()) {
                 var rest = Values.filter(kept, it -> !it.equals(node));
                 if (kept.contains(node)
-                        && solve("core", solver, Values.concat(fixed, rest), 2 * CONFLICTS)
+                        && solve("core", solver, Values.concat(fixed, rest), CONFLICTS)
                                 == Answer.UNSAT) {
                     kept = coreOf(solver, rest);
                 }

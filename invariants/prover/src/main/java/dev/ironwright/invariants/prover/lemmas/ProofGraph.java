@@ -130,8 +130,11 @@ final class ProofGraph {
         /// Whether the search has given up on it.
         boolean isAbandoned;
 
-        /// Whether its premises were chosen for Z3, so that the scopes cannot judge them.
-        boolean isRepaired;
+        /// Whether it is too hard for its premises to be exchanged only to save a lemma.
+ boolean keepsPremises;
+
+ /// Whether Z3 has failed on it.
+ boolean isRepaired;
 
         private final Map<Scope, Integer> wires = new HashMap<>();
         private final Supplier<Term> violation =

@@ -37,7 +37,7 @@ public record ModelFinder(
             List.of(new Scope(2, 2), QUICK_SCOPE, new Scope(4, 6), new Scope(7, 9));
 
     /// Returns true if a short search finds a model.
-    boolean findsQuickly(List<Term> formulas) {
+    public boolean findsQuickly(List<Term> formulas) {
         return Grounding.of(
                         formulas,
                         vocabulary,
