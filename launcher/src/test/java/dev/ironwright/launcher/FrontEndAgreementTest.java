@@ -150,7 +150,7 @@ class FrontEndAgreementTest {
         var method = ProofMethod.CHECK_INDUCTION;
         var request = new ProofOptions().requestFor(method, instance.model());
         var output =
-                new ProofTask(method, subject, request, new ResultInputs("", Set.of()))
+                new ProofTask(method, subject, request, false, new ResultInputs("", Set.of()))
                         .run(new Control(), _ -> {});
         var verdict = ReportLine.of(ReportLine.Style.TEXT, output.result().verdict().toString());
         assertAgrees(

@@ -21,6 +21,7 @@ record ClaimsPageFactory(
                         actions::startProof,
                         actions.canCheck(),
                         actions::insertLemmas,
+                        actions::saveFoundLemmas,
                         actions.isSourceEditable(),
                         viewModel::openTrace,
                         location -> {

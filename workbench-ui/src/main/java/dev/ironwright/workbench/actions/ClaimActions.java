@@ -4,6 +4,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.prove.SavedLemmas;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.protocols.Values;
@@ -15,7 +16,9 @@ import dev.ironwright.workbench.bounds.SearchFormViewModel;
 import dev.ironwright.workbench.claims.ClaimRow;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel;
 import dev.ironwright.workbench.claims.ClaimsPageViewModel.CheckTask;
+import dev.ironwright.workbench.claims.FoundLemmas;
 import dev.ironwright.workbench.claims.ProofMethod;
+import dev.ironwright.workbench.claims.ProofResult;
 import dev.ironwright.workbench.claims.ProofResult.Suggestion;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.source.CompilationState;
@@ -25,9 +28,13 @@ import dev.ironwright.workbench.state.WindowState;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
+import javafx.beans.property.StringProperty;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -181,6 +188,10 @@ public final class ClaimActions {
                 .forEach((name, value) ->
                         command.append(" --set ")
                                 .append(CommandLineBuilder.shellQuoted(name + "=" + value)));
+        if (method == ProofMethod.PROVE
+                && !claimsPage.proof().options().searchesLemmasProperty().get()) {
+            command.append(" --no-lemma-search");
+        }
         var limit = request.timeLimit();
         if (!limit.equals(ProofRequest.DEFAULT.timeLimit())) {
             command.append(" --max-time ")
@@ -221,26 +232,64 @@ public final class ClaimActions {
         source.withCurrentModel(model -> insert(model, lemmas, areProofOnly));
     }
 
-    private void insert(Loaded model, List<InferredLemma> lemmas, boolean areProofOnly) {
-        var span = LemmaInserter.of(model).orElseThrow().protocolSpan();
-        var openFile =
+    /// Saves the source that the current proof is about, and proves the new version of the model.
+    public void saveFoundLemmas() {
+        source.withCurrentModel(model -> {
+            claimsPage.showClaims(model);
+            claimsPage
+                    .proof()
+                    .currentResult()
+                    .flatMap(ProofResult::found)
+                    .ifPresent(it -> save(model, it));
+        });
+    }
+
+    private void save(Loaded model, FoundLemmas found) {
+        var file = LemmaInserter.of(model).orElseThrow().protocolSpan().file();
+        var editorText = editorTextOf(file);
+        if (editorText.isEmpty() || found.source().isEmpty()) {
+            return;
+        }
+        try {
+            if (found.replacesSaved()) {
+                SavedLemmas.backUp(Path.of(file.name()));
+            }
+        } catch (IOException e) {
+            claimsPage
+                    .proof()
+                    .showError(
+                            "The lemmas were not replaced, because their backup cannot be written: "
+                                    + e.getMessage());
+            return;
+        }
+        editorText.get().set(found.source().get().text().replaceAll("\r\n?", "\n"));
+        startProof(ProofMethod.PROVE);
+    }
+
+    /// Returns the editor's text of a compiled file, or reports that they differ.
+    private Optional<StringProperty> editorTextOf(SourceFile file) {
+        var text =
                 source.openFilesProperty().get().stream()
-                        .filter(file ->
-                                file.textProperty()
-                                        .get()
-                                        .lines()
-                                        .toList()
-                                        .equals(span.file().lines()))
+                        .map(it -> it.textProperty())
+                        .filter(it -> it.get().lines().toList().equals(file.lines()))
                         .findFirst();
-        if (openFile.isEmpty()) {
+        if (text.isEmpty()) {
             claimsPage
                     .proof()
                     .showError(
                             "The editor's source differs from the compiled model. Open the model"
-                                    + " without a variant, and click Insert again.");
+                                    + " without a variant, and try again.");
+        }
+        return text;
+    }
+
+    private void insert(Loaded model, List<InferredLemma> lemmas, boolean areProofOnly) {
+        var span = LemmaInserter.of(model).orElseThrow().protocolSpan();
+        var editorText = editorTextOf(span.file());
+        if (editorText.isEmpty()) {
             return;
         }
-        var text = openFile.get().textProperty();
+        var text = editorText.get();
         var inserter =
                 new LemmaInserter(
                         new Span(

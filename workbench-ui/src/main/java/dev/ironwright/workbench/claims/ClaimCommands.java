@@ -12,12 +12,14 @@ import java.util.function.Consumer;
 /// The operations that the Claims page delegates to the window.
 ///
 /// @param insertLemmas adds lemmas to the model's source
+/// @param saveLemmas saves the lemmas that the current proof found
 /// @param showSource shows a line in the editor
 /// @param exportPage saves the claims and the proof as an HTML page
 public record ClaimCommands(
         Consumer<ProofMethod> startProof,
         ObservableBooleanValue canStart,
         Consumer<List<Suggestion>> insertLemmas,
+        Runnable saveLemmas,
         ObservableBooleanValue isSourceEditable,
         Consumer<DisplayedTrace> openTrace,
         Consumer<ProofResult.Location> showSource,

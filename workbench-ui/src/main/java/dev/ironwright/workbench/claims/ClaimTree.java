@@ -50,6 +50,9 @@ final class ClaimTree {
         }
     }
 
+    /// A lemma that the latest proof found, and that is not saved.
+    record FoundLemma(String name, String statement) implements Entry {}
+
     /// The parent of the lemmas that no theorem names, and that several may use.
     record SharedLemmas() implements Entry {
         @Override
@@ -116,12 +119,26 @@ final class ClaimTree {
         if (provable.size() == 1) {
             layout.children.putAll(provable.getFirst().name(), unnamed);
         }
-        roots.forEach(it -> branches.add(layout.branchOf(it, true)));
-        if (provable.size() != 1 && !unnamed.isEmpty()) {
+        var found =
+                Values.map(
+                        proof.map(ProofResult::foundLemmas).orElse(List.of()),
+                        it -> new Branch(new FoundLemma(it.name(), it.statement()), List.of()));
+        for (var root : roots) {
+            var branch = layout.branchOf(root, true);
             branches.add(
-                    new Branch(
-                            new SharedLemmas(),
-                            Values.map(unnamed, it -> layout.branchOf(it, false))));
+                    theorems.equals(List.of(root))
+                            ? new Branch(branch.entry(), Values.concat(branch.children(), found))
+                            : branch);
+        }
+        var shared = new ArrayList<Branch>();
+        if (provable.size() != 1) {
+            unnamed.forEach(it -> shared.add(layout.branchOf(it, false)));
+        }
+        if (theorems.size() != 1) {
+            shared.addAll(found);
+        }
+        if (!shared.isEmpty()) {
+            branches.add(new Branch(new SharedLemmas(), shared));
         }
         return branches;
     }

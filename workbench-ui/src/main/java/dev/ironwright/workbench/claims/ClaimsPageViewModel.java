@@ -220,9 +220,7 @@ public final class ClaimsPageViewModel {
     /// Starts a proof of the current model.
     public void startProof(ProofMethod method, ConfiguredModel subject, ProofRequest request) {
         assert isLoaded(subject.loadedModel());
-        proof.start(
-                new ProofTask(
-                        method, subject, request, ResultInputs.of(version, form).usedBy(method)));
+        proof.start(method, subject, request, ResultInputs.of(version, form).usedBy(method));
     }
 
     private void onProofDone(ProofTask task, ProofTask.Output output) {

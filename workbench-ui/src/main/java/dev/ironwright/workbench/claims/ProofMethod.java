@@ -5,7 +5,7 @@ public enum ProofMethod {
     PROVE("Prove", "Prove the selected claims for all values of the bounds"),
     INFER_AND_PROVE(
             "Infer and prove",
-            "Find the missing lemmas, and prove the selected claims for all values of the bounds"),
+            "Prove the selected claims from new lemmas, ignoring saved and unselected ones"),
     CHECK_INDUCTION(
             "Check induction",
             "Check that every action preserves the selected invariants, within the bounds"),

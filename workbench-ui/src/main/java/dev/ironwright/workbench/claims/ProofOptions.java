@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.prove.SavedLemmas;
 import dev.ironwright.invariants.options.OptionValueParser;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.ClaimKind;
@@ -39,6 +40,7 @@ public final class ProofOptions {
     private final ObservableMap<String, Boolean> selections = FXCollections.observableHashMap();
     private final ObservableSet<String> assumedMaximums = FXCollections.observableSet();
     private final BooleanProperty assumesLemmas = new SimpleBooleanProperty();
+    private final BooleanProperty searchesLemmas = new SimpleBooleanProperty(true);
     private final StringProperty timeLimit = new SimpleStringProperty(DEFAULT_TIME_LIMIT);
     private final StringProperty fixedBounds = new SimpleStringProperty("");
 
@@ -47,11 +49,12 @@ public final class ProofOptions {
             Map<String, Boolean> selections,
             Set<String> assumedMaximums,
             boolean assumesLemmas,
+            boolean searchesLemmas,
             String timeLimit,
             String fixedBounds) {
 
         static final Snapshot DEFAULT =
-                new Snapshot(Map.of(), Set.of(), false, DEFAULT_TIME_LIMIT, "");
+                new Snapshot(Map.of(), Set.of(), false, true, DEFAULT_TIME_LIMIT, "");
     }
 
     /// The claims that the user has selected or deselected.
@@ -67,6 +70,10 @@ public final class ProofOptions {
     /// Whether only the selected claims are attempted, with the other invariants assumed.
     BooleanProperty assumesLemmasProperty() {
         return assumesLemmas;
+    }
+
+    public BooleanProperty searchesLemmasProperty() {
+        return searchesLemmas;
     }
 
     public StringProperty timeLimitProperty() {
@@ -91,8 +98,11 @@ public final class ProofOptions {
     ///
     /// @throws IllegalArgumentException if the selection or an option is invalid
     public ProofRequest requestFor(ProofMethod method, Model model) {
+        boolean infers = method == ProofMethod.INFER_AND_PROVE;
+        var ignored = infers ? SavedLemmas.namesIn(model) : List.<String>of();
         var names =
                 model.claims().stream()
+                        .filter(it -> !ignored.contains(it.name()))
                         .filter(it -> isSelected(it.name(), ClaimKind.of(it)))
                         .map(ClaimType::name)
                         .toList();
@@ -104,7 +114,6 @@ public final class ProofOptions {
             return request.withProperties(invariants);
         }
         var safetyNames = ProofAttempt.safetyClaimNames(model);
-        boolean infers = method == ProofMethod.INFER_AND_PROVE;
         Preconditions.checkArgument(!names.isEmpty(), "Select at least one claim.");
         Preconditions.checkArgument(
                 !infers || !Collections.disjoint(names, safetyNames),
@@ -148,7 +157,10 @@ public final class ProofOptions {
 
     /// Returns true if an option restricts what a proof shows.
     boolean restrictProofs() {
-        return assumesLemmas.get() || !assumedMaximums.isEmpty() || !fixedBounds.get().isBlank();
+        return assumesLemmas.get()
+                || !searchesLemmas.get()
+                || !assumedMaximums.isEmpty()
+                || !fixedBounds.get().isBlank();
     }
 
     Snapshot snapshot() {
@@ -156,6 +168,7 @@ public final class ProofOptions {
                 Map.copyOf(selections),
                 Set.copyOf(assumedMaximums),
                 assumesLemmas.get(),
+                searchesLemmas.get(),
                 timeLimit.get(),
                 fixedBounds.get());
     }
@@ -166,6 +179,7 @@ public final class ProofOptions {
         assumedMaximums.clear();
         assumedMaximums.addAll(snapshot.assumedMaximums);
         assumesLemmas.set(snapshot.assumesLemmas);
+        searchesLemmas.set(snapshot.searchesLemmas);
         timeLimit.set(snapshot.timeLimit);
         fixedBounds.set(snapshot.fixedBounds);
     }

@@ -7,6 +7,7 @@ import dev.ironwright.workbench.claims.ReportLine.Style;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 
+import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -25,9 +26,9 @@ import java.util.Set;
 final class ProofReportView extends ScrollPane {
 
     private static final String INTRODUCTION =
-            "Prove covers the selected claims for any number of hosts. If it fails, it shows the"
-                + " action, the state to exclude and lemmas to insert. Infer and prove finds the"
-                + " lemmas itself. A liveness claim is proved only if you select it.";
+            "Prove covers the selected claims for any number of hosts, and searches for the lemmas"
+                + " that they need. If it fails, it shows the action and the state to exclude. A"
+                + " liveness claim is proved only if you select it.";
 
     private final ClaimsPageViewModel model;
     private final ProofViewModel proof;
@@ -89,6 +90,7 @@ final class ProofReportView extends ScrollPane {
                     link.setId("show-unsupported-line");
                     content.getChildren().add(link);
                 });
+        result.found().ifPresent(it -> showFoundLemmas(it, isCurrent));
         if (!result.suggestions().isEmpty()) {
             showSuggestions(result);
         }
@@ -98,6 +100,33 @@ final class ProofReportView extends ScrollPane {
             addLine(Style.HEADING, "Equivalent command");
             addLine(Style.CODE, result.commandLine());
         }
+    }
+
+    private void showFoundLemmas(FoundLemmas found, boolean isCurrent) {
+        var header = row(Panes.headingLabel("Lemmas that were found and proved"), Panes.spacer());
+        content.getChildren().add(header);
+        if (found.source().isPresent()) {
+            var button =
+                    Buttons.labelledButton(
+                            Feather.SAVE,
+                            found.replacesSaved() ? "Replace saved lemmas" : "Save lemmas",
+                            "Save them in the protocol's class, so that proofs need no search",
+                            commands.saveLemmas());
+            button.setId("save-lemmas");
+            if (isCurrent && commands.isSourceEditable().get()) {
+                button.disableProperty().bind(proof.isBusy().or(Bindings.not(commands.canStart())));
+            } else {
+                button.setDisable(true);
+            }
+            header.getChildren().add(button);
+            addNoteOnBuiltInModel();
+        } else {
+            addLine(Style.CAUTION, found.warning());
+        }
+        found.lemmas()
+                .forEach(it ->
+                        content.getChildren()
+                                .add(createCard(it, it.name() + ": " + it.statement())));
     }
 
     private void showSuggestions(ProofResult result) {
@@ -114,28 +143,33 @@ final class ProofReportView extends ScrollPane {
                         "Insert all", result.suggestionWarning().isEmpty() ? missing : List.of());
         insertAll.setId("insert-lemmas");
         content.getChildren()
-                .add(
-                        row(
-                                Panes.headingLabel(result.suggestionsHeading()),
-                                Panes.spacer(),
-                                insertAll));
+                .add(row(Panes.headingLabel("Suggested lemmas"), Panes.spacer(), insertAll));
         if (!result.suggestionWarning().isEmpty()) {
             addLine(Style.CAUTION, result.suggestionWarning());
         }
+        addNoteOnBuiltInModel();
+        for (var suggestion : result.suggestions()) {
+            boolean isMissing = missing.contains(suggestion);
+            var button =
+                    isMissing
+                            ? insertButton("Insert", List.of(suggestion))
+                            : insertButton("Inserted", List.of());
+            button.getStyleClass().add(isMissing ? "insert-lemma" : "inserted-lemma");
+            content.getChildren().add(createCard(suggestion, suggestion.statement(), button));
+        }
+    }
+
+    private void addNoteOnBuiltInModel() {
         if (!commands.isSourceEditable().get()) {
             addLine(
                     Style.QUIET,
                     "To insert lemmas into a built-in protocol, first save a copy on the Model"
                             + " page.");
         }
-        result.suggestions()
-                .forEach(it -> content.getChildren().add(createCard(it, missing.contains(it))));
     }
 
-    private VBox createCard(Suggestion suggestion, boolean isMissing) {
-        var statement =
-                new ReportLineView(
-                        ReportLine.of(Style.TEXT, suggestion.statement()), commands.openTrace());
+    private VBox createCard(Suggestion suggestion, String text, Button... buttons) {
+        var statement = new ReportLineView(ReportLine.of(Style.TEXT, text), commands.openTrace());
         HBox.setHgrow(statement, Priority.ALWAYS);
         statement.setAlignment(Pos.CENTER_LEFT);
         var details = new VBox(6);
@@ -151,12 +185,9 @@ final class ProofReportView extends ScrollPane {
                             Panes.setShown(details, expandedSuggestions.contains(suggestion));
                         });
         detailsLink.getStyleClass().add("lemma-details");
-        var button =
-                isMissing
-                        ? insertButton("Insert", List.of(suggestion))
-                        : insertButton("Inserted", List.of());
-        button.getStyleClass().add(isMissing ? "insert-lemma" : "inserted-lemma");
-        var card = new VBox(6, row(statement, detailsLink, button), details);
+        var header = row(statement, detailsLink);
+        header.getChildren().addAll(buttons);
+        var card = new VBox(6, header, details);
         card.getStyleClass().add("lemma");
         return card;
     }

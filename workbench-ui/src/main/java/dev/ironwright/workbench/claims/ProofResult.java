@@ -29,7 +29,8 @@ public record ProofResult(
         String commandLine,
         List<String> requestedNames,
         List<UsedContract> contracts,
-        Optional<Success> success) {
+        Optional<Success> success,
+        Optional<FoundLemmas> found) {
 
     /// A contract, with the proved claims that rest on it.
     public record UsedContract(Premise premise, List<String> claimNames) {}
@@ -94,14 +95,18 @@ public record ProofResult(
                 .forEach(it -> addLines(it.lines(), out));
         addLines(lines, out);
         if (!suggestions.isEmpty()) {
-            out.addHeading(suggestionsHeading());
+            out.addHeading("Suggested lemmas");
             suggestions.forEach(it -> out.addCode(it.source()));
+        }
+        if (!foundLemmas().isEmpty()) {
+            out.addHeading("Lemmas that were found and proved");
+            foundLemmas().forEach(it -> out.addCode(it.source()));
         }
         return out.build(List.of(verdict));
     }
 
-    String suggestionsHeading() {
-        return isProved() ? "Inferred lemmas, which the proof uses" : "Suggested lemmas";
+    public List<Suggestion> foundLemmas() {
+        return found.map(FoundLemmas::lemmas).orElse(List.of());
     }
 
     private static void addLines(List<Line> lines, DocumentBuilder out) {

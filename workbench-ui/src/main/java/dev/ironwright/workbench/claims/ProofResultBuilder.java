@@ -53,6 +53,7 @@ final class ProofResultBuilder {
     private final List<ProofResult.UsedContract> contracts = new ArrayList<>();
     private List<String> requestedNames = List.of();
     private Optional<ProofResult.Success> success = Optional.empty();
+    private Optional<FoundLemmas> found = Optional.empty();
     private String suggestionWarning = "";
     private Optional<ProofResult.Location> unsupportedLocation = Optional.empty();
 
@@ -71,14 +72,10 @@ final class ProofResultBuilder {
                         : requested) {
             claims.put(name, new ClaimOutcome(Severity.NEUTRAL, "not proved", List.of()));
         }
-        for (var lemma : document.inferredLemmas()) {
-            addSuggestion(
-                    lemma.javaSource(), List.of(renderer.line(Style.CODE, lemma.javaSource())));
-        }
-        if (!document.inferredLemmas().isEmpty() && !attempts.getFirst().proofReport().isProved()) {
-            suggestionWarning = "These candidates are not proved.";
-        }
+        // Only the first attempt searches for lemmas.
+        found = FoundLemmas.of(attempts.getFirst(), renderer);
         attempts.forEach(this::addOutcomes);
+        attempts.getFirst().inferredLemmaNames().forEach(claims::remove);
         var report = document.proofReport();
         requestedNames = requested.isEmpty() ? report.findings().requestedClaims() : requested;
         if (report.isProved()) {
@@ -144,7 +141,7 @@ final class ProofResultBuilder {
         report.findings()
                 .livenessProofs()
                 .forEach(it -> addProved(it.claim(), proof, LivenessSection.outlineOf(it)));
-        addFailures(new OpenClaims(report.findings(), document.loadedModel().sources()));
+        addFailures(document);
         switch (report.outcome()) {
             case ProofOutcome.NotInductive it -> it.induction().ifPresent(this::addSuggestions);
             case ProofOutcome.Violated it ->
@@ -203,8 +200,11 @@ final class ProofResultBuilder {
         claims.put(claimName, new ClaimOutcome(Severity.BAD, "counterexample", lines));
     }
 
-    private void addFailures(OpenClaims open) {
-        Multimaps.index(open.findings().failures(), it -> it.obligation().claimName())
+    private void addFailures(ProofDocument document) {
+        var findings = document.proofReport().findings();
+        var open = new OpenClaims(findings, document.loadedModel().sources());
+        var shown = document.obstacle().map(List::of).orElse(findings.failures());
+        Multimaps.index(shown, it -> it.obligation().claimName())
                 .asMap()
                 .forEach((claimName, failures) -> {
                     var lines =
@@ -399,7 +399,8 @@ final class ProofResultBuilder {
                         task.subject().commandLine(),
                         requestedNames,
                         List.copyOf(contracts),
-                        success);
+                        success,
+                        found);
         return new ProofTask.Output(result, renderer.allLines(), addEvidence);
     }
 }

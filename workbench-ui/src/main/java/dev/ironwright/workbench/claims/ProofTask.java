@@ -22,8 +22,13 @@ import java.util.function.UnaryOperator;
 ///
 /// @param subject the model; a proof uses its bounds only to display traces
 /// @param request the claims and the time limit, and the other options of a proof
+/// @param searchesLemmas whether [ProofMethod#PROVE] searches for missing lemmas
 public record ProofTask(
-        ProofMethod method, ConfiguredModel subject, ProofRequest request, ResultInputs inputs) {
+        ProofMethod method,
+        ConfiguredModel subject,
+        ProofRequest request,
+        boolean searchesLemmas,
+        ResultInputs inputs) {
 
     /// A result with the parts that cannot be stored.
     ///
@@ -66,9 +71,8 @@ public record ProofTask(
     /// attempted. They then get a proof of their own.
     private List<ProofDocument> prove(Control control, Consumer<String> progress) {
         var model = subject.loadedModel();
-        var whole =
-                new ProofAttempt(model, request)
-                        .runAndReport(LemmaPolicy.DECLARED, control, progress);
+        var policy = LemmaPolicy.searchingIf(searchesLemmas);
+        var whole = new ProofAttempt(model, request).runAndReport(policy, control, progress);
         var report = whole.proofReport();
         boolean mayConcernOnlyLiveness =
                 report.outcome() instanceof ProofOutcome.Unsupported
@@ -81,7 +85,7 @@ public record ProofTask(
             return List.of(whole);
         }
         var safety = new ProofAttempt(model, requestAfter(whole).withProperties(safetyNames()));
-        return List.of(safety.runAndReport(LemmaPolicy.DECLARED, control, progress), whole);
+        return List.of(safety.runAndReport(policy, control, progress), whole);
     }
 
     /// Lemmas are inferred for the safety claims, and then also serve the liveness claims.

@@ -110,6 +110,10 @@ final class ProofToolbar extends VBox {
         Buttons.setHelpText(
                 assumeBox, "Attempt only the selected claims. The result is not a proof.");
         assumeBox.selectedProperty().bindBidirectional(options.assumesLemmasProperty());
+        var searchBox = new CheckBox("Search for lemmas");
+        searchBox.setId("search-lemmas");
+        Buttons.setHelpText(searchBox, "Let Prove search for the lemmas that the model lacks");
+        searchBox.selectedProperty().bindBidirectional(options.searchesLemmasProperty());
         var pane =
                 new FlowPane(
                         20,
@@ -126,6 +130,7 @@ final class ProofToolbar extends VBox {
                                 "none, or NAME=VALUE",
                                 "proof-fixed-bounds",
                                 13),
+                        searchBox,
                         assumeBox);
         int fixedCount = pane.getChildren().size();
         model.allRowsProperty().subscribe(_ -> showMaximums(pane, fixedCount));

@@ -1,11 +1,13 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.induction.domain.InductionException;
+import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.workbench.claims.ProofResult.ClaimOutcome;
 import dev.ironwright.workbench.claims.ProofResult.Line;
+import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
@@ -142,10 +144,16 @@ public final class ProofViewModel {
                 .toList();
     }
 
-    void start(ProofTask task) {
+    void start(
+            ProofMethod method,
+            ConfiguredModel subject,
+            ProofRequest request,
+            ResultInputs usedInputs) {
         if (isBusy.get()) {
             return;
         }
+        boolean searches = options.searchesLemmasProperty().get();
+        var task = new ProofTask(method, subject, request, searches, usedInputs);
         error.set("");
         progress.set("preparing");
         runningTask.set(Optional.of(task));

@@ -29,15 +29,12 @@ public record RepeatableProof(
         boolean provesLiveness,
         List<String> provedNames) {
 
-    /// Omits the claims that the task failed to prove, and the lemmas that it inferred.
+    /// Omits the claims that the task failed to prove.
     static RepeatableProof of(ProofTask task, ProofTask.Output output) {
         var evidence = output.addEvidence().apply(ClaimEvidence.NONE);
-        var inferred = Values.map(output.result().suggestions(), ProofResult.Suggestion::name);
-        var proved =
-                evidence.proofs().keySet().stream()
-                        .filter(it -> !inferred.contains(it))
-                        .sorted()
-                        .toList();
+
+        var proved = evidence.proofs().keySet().stream().sorted().toList();
+
         var request = task.request();
         var requested = Values.filter(request.propertyNames(), proved::contains);
         boolean provedOnlyLemmas = requested.isEmpty() && !request.propertyNames().isEmpty();
@@ -71,7 +68,7 @@ public record RepeatableProof(
                         .withTimeLimit(timeLimit);
         var onNetwork = scope.network().map(request::withNetwork).orElse(request);
         var output =
-                new ProofTask(method, subject, onNetwork, ResultInputs.UNKNOWN)
+                new ProofTask(method, subject, onNetwork, true, ResultInputs.UNKNOWN)
                         .run(control, progress);
         return known -> {
             var found = output.addEvidence().apply(known);

@@ -103,8 +103,8 @@ final class Guides {
                             allClaims(ClaimVerdict::isSuccess)),
                     new Instruction(
                             "A check covers only its bounds. For any number of nodes, click"
-                                    + " *Claims*, and click *Infer and prove*. This can take a few"
-                                    + " minutes.",
+                                    + " *Claims*, and click *Prove*. Finding the lemmas can take a"
+                                    + " minute.",
                             allClaims(ClaimVerdict::isProved)),
                     new Instruction(
                             "To generate the servers, click *Export the implementation*,"

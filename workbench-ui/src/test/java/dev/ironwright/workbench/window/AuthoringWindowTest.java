@@ -140,6 +140,7 @@ class AuthoringWindowTest {
     private void completeProof() throws IOException {
         window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
         ProofWindowTest.awaitLemmas(window);
+        ProofWindowTest.disableLemmaSearch(window);
         assertFalse(prove().isProved());
         awaitLabel(".claims-table .label", "broken by Confirm");
         window.screenshot("authoring-failed-proof");

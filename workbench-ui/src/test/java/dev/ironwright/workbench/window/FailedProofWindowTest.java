@@ -9,6 +9,7 @@ import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.workbench.claims.ProofMethod;
@@ -166,12 +167,13 @@ class FailedProofWindowTest {
     @Test
     void suggestionsStayUntilAllAreInserted() throws IOException {
         try (var window = open(MODEL, "")) {
+            ProofWindowTest.disableLemmaSearch(window);
             window.click("#check-claims");
             window.until("the check", () -> window.shows(".banner-good"));
             var result = run(window, "#prove-claims");
             window.screenshot("proof-suggestions");
             assertTrue(Fx.call(() -> window.shows(".banner-bad")));
-            assertTrue(result.verdict().text().endsWith("click Infer and prove."));
+            assertTrue(result.verdict().text().endsWith("Search for lemmas under Options."));
             assertTrue(text(window, ".claims-table").contains("broken by Bake, Clean"));
             var details = text(window, "#claim-details");
             assertTrue(
@@ -314,8 +316,9 @@ class FailedProofWindowTest {
             for (var button : List.of("#infer-lemmas", "#infer-and-prove")) {
                 var result = run(window, button);
                 assertEquals(Severity.GOOD, result.verdict().severity(), result::toString);
-                assertEquals(1, result.suggestions().size(), result::toString);
-                assertTrue(result.suggestions().getFirst().statement().contains("timed"));
+                var lemmas = Values.concat(result.suggestions(), result.foundLemmas());
+                assertEquals(1, lemmas.size(), result::toString);
+                assertTrue(lemmas.getFirst().statement().contains("timed"));
             }
             assertEquals(ClaimVerdict.PROVED, verdict(window, "Cools"));
         }

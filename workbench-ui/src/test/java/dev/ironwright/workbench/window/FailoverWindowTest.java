@@ -3,7 +3,6 @@ package dev.ironwright.workbench.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.workbench.cluster.ClusterViewModel;
 import dev.ironwright.workbench.services.ServerCluster.ServerStatus;
@@ -83,13 +82,9 @@ class FailoverWindowTest {
             window.click("#close-guide");
 
             window.click("#page-claims");
-            window.click("#insert-lemmas");
-            window.until("the insertion", () -> window.shows(".inserted-lemma"));
-            window.await(window.model().claims().evidenceProperty(), ClaimEvidence.NONE::equals);
-            window.clickEnabled("#prove-claims");
-            awaitVerdict(window, ClaimVerdict.PROVED);
-            Fx.run(() -> window.model().claims().proof().options().timeLimitProperty().set("10m"));
             window.screenshot("failover-proof");
+            ProofWindowTest.saveLemmas(window);
+            awaitVerdict(window, ClaimVerdict.PROVED);
         }
     }
 

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Tests proofs on the Claims page.
@@ -245,7 +246,7 @@ class ProofWindowTest {
     }
 
     @Test
-    void oneButtonInfersAndProvesLemmasThatAreInsertedIndividually() throws IOException {
+    void foundLemmasAreExportedSavedAndReplaced(@TempDir Path output) throws IOException {
         var source =
                 TURNSTILE
                         .replace(
@@ -256,21 +257,55 @@ class ProofWindowTest {
                                 "self.visitors + 1",
                                 "self.open == self.lit && self.lit == self.paid ? self.visitors + 1"
                                         + " : -1, !self.open, !self.lit, !self.paid");
-        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
-            openClaims(window, source);
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            openClaims(window, source.replace("\n", "\r\n"));
             window.click("#prove-WithinCapacity");
-            window.click("#infer-and-prove");
+            window.click("#prove-claims");
             var verdict = awaitVerdict(window);
             assertTrue(verdict.startsWith("Proved: NeverNegative. For all executions"), verdict);
             window.screenshot("proof-inferred");
-            var lemmas = awaitResult(window).suggestions();
-            window.click(".insert-lemma");
-            window.until("the insertion", () -> window.shows(".inserted-lemma"));
-            assertEquals(2, Fx.call(() -> window.model().claims().rowsProperty().get().size()));
-            var savedSource = Files.readString(folder.resolve("Turnstile.java"));
-            assertTrue(savedSource.contains("record " + lemmas.getFirst().name() + "("));
-            assertFalse(savedSource.contains("record " + lemmas.getLast().name() + "("));
+            var name = awaitResult(window).foundLemmas().getFirst().name();
+            window.clickLine(".claims-table", name);
+            Fx.run(() -> window.model().runActions().generateCode(output));
+            var export =
+                    window.await(
+                            window.model().analyses().codeExport().followUpProperty(),
+                            it -> it.writtenProject().isPresent());
+            var project = export.writtenProject().orElseThrow().folder();
+            assertTrue(Files.readString(project.resolve("README.md")).contains("**proved**"));
+
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
+            saveLemmas(window);
+            var file = folder.resolve("Turnstile.java");
+            var saved = Files.readString(file);
+            assertTrue(saved.contains("record " + name + "("), saved);
+            assertEquals(Files.readString(project.resolve("model-sources/Turnstile.java")), saved);
+
+            // The saved lemmas become false, but the claim stays true.
+            var changed =
+                    saved.replace("0, false, false,", "0, false, true,")
+                            .replace(" == self.", " != self.");
+            Files.writeString(file, changed);
+            window.click("#infer-and-prove");
+            awaitResult(window, it -> it.found().isPresent());
+            assertEquals(
+                    Set.of("NeverNegative"),
+                    Fx.call(window.model().claims().evidenceProperty()::get).proofs().keySet());
+            window.screenshot("proof-replacing");
+            saveLemmas(window);
+            assertEquals(changed, Files.readString(folder.resolve("Turnstile.java.bak")));
         }
+    }
+
+    /// Saves the found lemmas, and waits for the proof that needs no search.
+    static void saveLemmas(OpenWindow window) {
+        window.clickEnabled("#save-lemmas");
+        assertTrue(awaitResult(window, it -> it.found().isEmpty()).isProved());
+    }
+
+    static void disableLemmaSearch(OpenWindow window) {
+        window.click("#proof-options");
+        window.click("#search-lemmas");
     }
 
     @Test
@@ -282,8 +317,10 @@ class ProofWindowTest {
                         .replace("<= 3", "!= 3");
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
             openClaims(window, source);
+            disableLemmaSearch(window);
             window.click("#prove-claims");
             assertTrue(awaitVerdict(window).startsWith("Not inductive: "));
+            assertTrue(awaitResult(window).commandLine().endsWith("--no-lemma-search"));
             window.screenshot("proof-not-inductive");
 
             window.click("#claim-details .open-trace");
@@ -296,7 +333,6 @@ class ProofWindowTest {
 
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             window.click("#prove-NeverThree");
-            window.click("#proof-options");
             window.click("#assume-lemmas");
             window.click("#prove-claims");
             awaitResult(window, it -> it.verdict().toString().startsWith("Conditional: "));

@@ -158,8 +158,7 @@ final class LemmaFile {
 
     /// Saves the source that was proved, and returns a sentence for the user.
     String save(ProofDocument document) throws IOException {
-        var report = document.proofReport();
-        if (!report.isProved() && report.findings().safetyProof().isEmpty()) {
+        if (!document.provesSafety()) {
             return "No lemmas were saved, because the proof is incomplete.";
         }
         boolean replaces =
@@ -186,7 +185,9 @@ final class LemmaFile {
         }
         var note =
                 replaces
-                        ? " The version with the replaced lemmas is in " + backUp() + "."
+                        ? " The version with the replaced lemmas is in "
+                                + SavedLemmas.backUp(path)
+                                + "."
                         : keptLemmasNote(document);
         SafeFileWriter.write(path, bytes);
         return "Saved %s in %s.%s"
@@ -203,14 +204,5 @@ final class LemmaFile {
         return hasOthers && document.inference().orElseThrow().policy() == LemmaPolicy.INFER
                 ? " The earlier lemmas stay, because your code or --property names one of them."
                 : "";
-    }
-
-    /// The user may have edited the saved lemmas, or need them for another claim.
-    private Path backUp() throws IOException {
-        var backup = Path.of(path + ".bak");
-        for (int i = 2; Files.exists(backup); i++) {
-            backup = Path.of(path + "." + i + ".bak");
-        }
-        return Files.copy(path, backup);
     }
 }

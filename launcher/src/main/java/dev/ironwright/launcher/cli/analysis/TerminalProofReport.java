@@ -1,6 +1,5 @@
 package dev.ironwright.launcher.cli.analysis;
 
-import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.internal.prove.ContractsSection;
 import dev.ironwright.invariants.internal.prove.LemmaSearchSection;
 import dev.ironwright.invariants.internal.prove.LivenessSection;
@@ -64,7 +63,7 @@ record TerminalProofReport(ProofDocument document, boolean areLemmasSaved) {
             }
             lemmas.addStatements(out);
             new ProvedSection(proof, document.loadedModel().sources())
-                    .addBriefly(Values.map(document.inferredLemmas(), InferredLemma::name), out);
+                    .addBriefly(document.inferredLemmaNames(), out);
             omitted.addAll(
                     List.of(
                             hasLivenessLemmas ? "all claims, their arguments" : "all claims",

@@ -46,6 +46,15 @@ public record ProofDocument(
         return inference.map(ProofInference::lemmas).orElse(List.of());
     }
 
+    public List<String> inferredLemmaNames() {
+        return Values.map(inferredLemmas(), InferredLemma::name);
+    }
+
+    /// Returns true if the requested safety claims are proved, even if a liveness claim is not.
+    public boolean provesSafety() {
+        return proofReport.isProved() || proofReport.findings().safetyProof().isPresent();
+    }
+
     /// Returns true if found lemmas complete the safety proof. [#loadedModel] then contains them.
     public boolean restsOnFoundLemmas() {
         return !inferredLemmas().isEmpty()
@@ -229,9 +238,7 @@ public record ProofDocument(
                 });
         // A found lemma often forbids a combination of packets, so no state evaluates it.
         var foundNames =
-                Values.concat(
-                        SavedLemmas.namesIn(loadedModel.model()),
-                        Values.map(inferredLemmas(), InferredLemma::name));
+                Values.concat(SavedLemmas.namesIn(loadedModel.model()), inferredLemmaNames());
         return Values.filter(warnings, it -> !foundNames.contains(it.subjectName()));
     }
 
@@ -379,7 +386,7 @@ public record ProofDocument(
     }
 
     private String describeProof() {
-        var lemmaNames = inferredLemmas().stream().map(InferredLemma::name).toList();
+        var lemmaNames = inferredLemmaNames();
         var claimNames =
                 proofReport.provedClaims().stream().filter(it -> !lemmaNames.contains(it)).toList();
         var parameters = proofReport.parameters();

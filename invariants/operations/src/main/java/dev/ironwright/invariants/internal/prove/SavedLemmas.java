@@ -9,6 +9,9 @@ import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.loader.internal.source.ParsedFile;
 import dev.ironwright.protocols.model.Model;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +60,16 @@ public final class SavedLemmas {
                         span.lastLine())
                 .clear();
         return new SourceFile(span.file().name(), String.join("", lines));
+    }
+
+    /// Copies a file before its lemmas are replaced, because the user may have edited them or
+    /// need them for another claim. Returns the copy, which overwrites nothing.
+    public static Path backUp(Path file) throws IOException {
+        var backup = Path.of(file + ".bak");
+        for (int i = 2; Files.exists(backup); i++) {
+            backup = Path.of(file + "." + i + ".bak");
+        }
+        return Files.copy(file, backup);
     }
 
     /// Compiles the model without its saved lemmas, unless it has none or other code needs them.

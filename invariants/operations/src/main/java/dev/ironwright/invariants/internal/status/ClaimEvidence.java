@@ -221,7 +221,9 @@ public record ClaimEvidence(
             return new ClaimEvidence(violations, proofs, Optional.of(error), falseInSamples);
         }
         var allProofs = new HashMap<>(proofs);
-        report.provedClaims()
+        // A found lemma is no claim of the model, even if a saved one has its name.
+        var foundNames = lemmaSearch.map(ProofDocument::inferredLemmaNames).orElse(List.of());
+        Values.filter(report.provedClaims(), it -> !foundNames.contains(it))
                 .forEach(name ->
                         allProofs.put(name, new Proof(request.scope(), report, lemmaSearch)));
         return new ClaimEvidence(violations, Map.copyOf(allProofs), modelError, falseInSamples);
