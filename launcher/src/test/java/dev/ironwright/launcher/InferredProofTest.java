@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -119,16 +118,16 @@ class InferredProofTest {
 
     @Tag("integration")
     @Test
-    void lemmaThatFailsAtLargeBoundsIsReplacedAndThePrintedLemmasProveTheProperty()
+    void lemmaThatFailsAtLargeBoundsIsAvoidedAndThePrintedLemmasProveTheProperty()
             throws IOException {
         var proof = prove(save(ALARM, 6), "proved");
         assertUsesOnlyInferredLemmas(proof, "Quiet");
-        assertTrue(proof.getAsJsonObject("inference").get("attempts").getAsInt() > 1);
+        assertTrue(lemmaValues(proof, "source").toString().contains("muted"), proof::toString);
         var source =
                 ALARM.substring(0, ALARM.indexOf("@ProofOnly"))
                         + String.join("\n", lemmaValues(proof, "source"))
                         + "}";
-        assertEquals(0, Run.of("prove", save(source, 6)).exit());
+        assertEquals(0, Run.of("prove", save(source, 6), "--no-lemma-search").exit());
     }
 
     @Tag("integration")
@@ -189,35 +188,35 @@ class InferredProofTest {
     void failedProofSuggestsNoFalseLemma(int threshold) throws IOException {
         var proof = prove(save(UNMUTED_ALARM, threshold), "not-inductive");
         assertFalse(proof.toString().contains("implements Invariant"), proof::toString);
-        assertFalse(proof.getAsJsonObject("inference").getAsJsonArray("failsAt").isEmpty());
+        assertFalse(proof.getAsJsonObject("inference").get("why").isJsonNull());
     }
 
     @Tag("integration")
     @Test
-    void cancellationWhileAFalseLemmaIsReplacedDoesNotSuggestIt() throws IOException {
-        var control = new Control();
-        var wasAttempted = new AtomicBoolean();
-        var document =
-                new ProofAttempt(Loader.load(save(ALARM, 6)), ProofRequest.DEFAULT)
-                        .runAndReport(
-                                LemmaPolicy.INFER,
-                                control,
-                                progress -> {
-                                    if (progress.startsWith("with 1 lemma")) {
-                                        wasAttempted.set(true);
-                                    } else if (wasAttempted.get()
-                                            && progress.startsWith("lemmas over")) {
-                                        control.stop();
-                                    }
-                                });
-        assertTrue(control.stopped());
-        assertEquals(List.of(), document.inferredLemmas());
+    void failureShowsOneStateAndAHintFinishesTheProof() throws IOException {
+        var source = UNMUTED_ALARM.substring(0, UNMUTED_ALARM.indexOf("@ProofOnly"));
+        var failure = Run.of("prove", save(source + "}", 2));
+        assertEquals(16, failure.exit(), failure::toString);
+        assertTrue(failure.out().contains("The lemma search failed: "), failure::out);
+        assertEquals(1, failure.out().lines().filter(it -> it.contains("breaks Quiet")).count());
+        assertFalse(failure.out().contains("Open obligations"), failure::out);
+        assertTrue(failure.verdict().endsWith("one may finish the proof."), failure::out);
+
+        var hint =
+                """
+                @ProofOnly
+                record Hint(At<Gate> gate, Bounds bounds) implements Invariant {
+                    public boolean holds() { return !gate.state().armed() || bounds.level() > THRESHOLD; }
+                }
+                """;
+        assertEquals(0, Run.of("prove", save(source + hint + "}", 2)).exit());
     }
 
     @Tag("integration")
     @ParameterizedTest
-    @ValueSource(strings = {"exploring other bounds", "with 1 lemma"})
-    void cancellationDuringInferenceOrALaterAttemptProvesNothing(String phase) throws IOException {
+    @ValueSource(strings = {"searching for lemmas", "with 1 lemma"})
+    void cancellationDuringInferenceOrALaterAttemptProvesAndSuggestsNothing(String phase)
+            throws IOException {
         var control = new Control();
         var document =
                 new ProofAttempt(Loader.load(save(ALARM, 0)), ProofRequest.DEFAULT)
@@ -231,6 +230,7 @@ class InferredProofTest {
                                 });
         assertTrue(document.verdictSentence().toString().contains("cancelled"), document::toString);
         assertEquals(List.of(), document.proofReport().provedClaims());
+        assertEquals(List.of(), document.inferredLemmas());
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.protocols.Values;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /// Follows the tutorials in `docs/proofs.md` and `docs/liveness-proofs.md`.
@@ -21,14 +24,17 @@ class ProofsPageTest {
 
     @Tag("integration")
     @Test
-    void tutorialLeadsFromACheckThroughInferenceToAProof() throws IOException {
+    void tutorialLeadsFromACheckToProofsWithFoundAndWrittenLemmas() throws IOException {
         var page = Files.readString(Path.of("../docs/proofs.md"));
         var javaBlocks = JAVA_BLOCK.matcher(page).results().map(block -> block.group(1)).toList();
         var source = javaBlocks.get(0);
         var lemmas = javaBlocks.get(1);
 
         runCommand("check", source, "Holds");
-        var failedProof = runCommand("prove", source, "Not inductive");
+        var shownVerdict =
+                page.lines().filter(it -> it.startsWith("Proved: OneTicket")).findFirst();
+        runCommand("prove", source, shownVerdict.orElseThrow());
+        var failedProof = runCommand("prove", source, "Not inductive", "--no-lemma-search");
         assertEquals(16, failedProof.exit());
         assertTrue(failedProof.out().contains("Take preserves OneTicket"), failedProof.out());
 
@@ -37,15 +43,9 @@ class ProofsPageTest {
                 collapseSpaces(failedProof.out()).contains(collapseSpaces(shownStep)),
                 failedProof.out());
 
-        var inferenceOutput = runCommand("infer", source, "inductive").out();
-        for (var lemma : lemmas.split("\\R\\R", -1)) {
-            assertTrue(
-                    collapseSpaces(inferenceOutput).contains(collapseSpaces(lemma)),
-                    inferenceOutput);
-        }
-
         var sourceWithLemmas = source.substring(0, source.lastIndexOf('}')) + lemmas + "}";
-        var verdict = runCommand("prove", sourceWithLemmas, "Proved").verdict();
+        var verdict =
+                runCommand("prove", sourceWithLemmas, "Proved", "--no-lemma-search").verdict();
         assertTrue(collapseSpaces(page).contains(verdict), verdict);
 
         var faultySource = sourceWithLemmas.replace("at.index() == 0", "at.index() % 4 == 0");
@@ -107,10 +107,13 @@ class ProofsPageTest {
         assertTrue(collapseSpaces(run.out()).contains(collapseSpaces(text)), run.out());
     }
 
-    private Run runCommand(String command, String source, String expectedVerdict)
+    private Run runCommand(String command, String source, String expectedVerdict, String... options)
             throws IOException {
         var modelFile = Files.writeString(folder.resolve("TicketRing.java"), source);
-        var run = Run.of(command, modelFile.toString());
+        var run =
+                Run.of(
+                        Values.concat(List.of(command, modelFile.toString()), List.of(options))
+                                .toArray(String[]::new));
         assertTrue(run.verdict().startsWith(expectedVerdict), run.out() + run.err());
         return run;
     }

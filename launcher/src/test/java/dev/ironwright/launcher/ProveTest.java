@@ -188,6 +188,8 @@ class ProveTest {
         "--set size=1, size",
         "--assume-lemmas, needs --property",
         "--assume-lemmas --infer, cannot be combined",
+        "--no-lemma-search --infer, cannot be combined",
+        "--no-lemma-search --save-lemmas, cannot be combined",
         "--seed 4294967296, a number from 0 to",
         "--expect holds, not-inductive",
         "--emit pom.xml, expected a folder"

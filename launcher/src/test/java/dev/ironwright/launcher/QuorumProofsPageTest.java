@@ -12,68 +12,59 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Follows the tutorial in `docs/quorum-proofs.md`, with the page's own commands.
+@Tag("integration")
 class QuorumProofsPageTest {
-
-    private static final String FILE = "PaxosVotes.java";
+    private static final String JAVA_BLOCK = "(?s)```java\\R(.*?)```";
 
     @TempDir private Path folder;
 
-    @Tag("integration")
     @Test
-    void tutorialLeadsFromInferredLemmasToAProofOfAgreement() throws IOException {
-        var page = Files.readString(Path.of("../docs/quorum-proofs.md"));
-        var lemmas = matches("(?s)```java\\R(.*?)```", page);
-        var commands = matches("(?m)^\\./ironwright (.*)$", page);
-        var sample = Files.readAllLines(Path.of("..", matches("sed 1d (\\S+)", page).getFirst()));
-        Files.write(folder.resolve(FILE), sample.subList(1, sample.size()));
-
-        paste(lemmas.get(0));
-        var inference = run(commands.get(0), 0);
-        assertContains(inference.verdict(), "The proof uses 4 inferred lemmas");
-        assertContains(inference.out(), matches("such as `(.*?)`", page).getFirst());
-        paste(matches("(?sm)^( {4}@ProofOnly.*?^ {4}})", inference.out()).getFirst());
-
-        paste(lemmas.get(1));
-        run(commands.get(1), 0);
-        var shownStep = matches("(?s)(Phase2a breaks .*?)```", page).getFirst();
-        assertContains(run(commands.get(2), 16).out(), shownStep);
-
-        paste(lemmas.get(2));
-        var proof = run(commands.get(3), 0);
-        assertContains(proof.out(), "· Agreement ·");
-        assertContains(page, proof.verdict());
-    }
-
-    /// Adds members at the end of the model's class.
-    private void paste(String members) throws IOException {
-        var source = Files.readString(folder.resolve(FILE));
-        Files.writeString(
-                folder.resolve(FILE),
-                source.substring(0, source.lastIndexOf('}')) + members + "\n}\n");
-    }
-
-    /// Runs a command line, whose comment, if any, is the start of the expected verdict.
-    private Run run(String line, int exit) {
-        var commandAndVerdict = line.split("# ", 2);
-        var arguments = commandAndVerdict[0].strip().split(" ", -1);
-        arguments[1] = folder.resolve(arguments[1]).toString();
-        var run = Run.of(arguments);
-        assertEquals(exit, run.exit(), run.out() + run.err());
-        if (commandAndVerdict.length == 2) {
-            assertTrue(run.verdict().startsWith(commandAndVerdict[1]), run.out());
+    void tutorialLeadsFromAnEmptyFileToAProvedExport() throws IOException {
+        var file = Files.writeString(folder.resolve("Owner.java"), matches(JAVA_BLOCK).getFirst());
+        var commands = matches("(?m)^\\./ironwright (.*)$");
+        assertEquals(5, commands.size());
+        for (var line : commands) {
+            var run = run(line);
+            assertEquals(0, run.exit(), run::toString);
+            assertTrue(run.verdict().startsWith(line.replaceFirst("[^#]*(# )?", "")), run::out);
         }
-        return run;
-    }
-
-    private static List<String> matches(String regex, String text) {
-        return Pattern.compile(regex).matcher(text).results().map(it -> it.group(1)).toList();
-    }
-
-    private static void assertContains(String text, String part) {
         assertTrue(
-                text.replaceAll("\\s+", " ").contains(part.strip().replaceAll("\\s+", " ")),
-                () -> part + "\nis not in\n" + text);
+                Files.readString(folder.resolve("owner/README.md"))
+                        .contains("**proved** with nodes >= 1 | yes"));
+
+        var faulty = Files.readString(file).replace("2 * votes.size() >", "2 * votes.size() >=");
+        Files.writeString(file, faulty);
+        assertEquals(0, run(commands.getFirst()).exit());
+        var proof = run(commands.getLast());
+        assertTrue(proof.verdict().startsWith("Violated: OneOwner"), proof::toString);
+        assertEquals(faulty, Files.readString(file));
+    }
+
+    @Test
+    void hintForPaxosHolds() throws IOException {
+        var sample = Files.readString(Path.of(matches("\\((\\S+/PaxosVotes.java)").getFirst()));
+        var unclosed = sample.substring(sample.indexOf('\n'), sample.lastIndexOf('}'));
+        var file =
+                Files.writeString(
+                        folder.resolve("PaxosVotes.java"),
+                        unclosed + matches(JAVA_BLOCK).getLast() + "}");
+        var check = Run.of("check", file.toString(), "--property", "ProposalIsSafe");
+        assertTrue(check.verdict().startsWith("Holds"), check::toString);
+    }
+
+    private Run run(String line) {
+        return Run.of(
+                Stream.of(line.replaceFirst(" *#.*", "").split(" ", -1))
+                        .map(it ->
+                                it.matches("Owner.java|owner") ? folder.resolve(it).toString() : it)
+                        .toArray(String[]::new));
+    }
+
+    private static List<String> matches(String regex) throws IOException {
+        var page = Files.readString(Path.of("../docs/quorum-proofs.md"));
+        return Pattern.compile(regex).matcher(page).results().map(it -> it.group(1)).toList();
     }
 }

@@ -52,9 +52,8 @@ class FailoverTutorialTest {
         assertTrue(
                 Run.of("check", file.toString()).verdict().startsWith("Holds: all 4,841 states"));
 
-        var proof = Run.of("prove", file.toString(), "--infer").out();
-        var lemmas = proof.substring(proof.indexOf("@ProofOnly"), proof.indexOf("Proved claims"));
-        Files.writeString(file, new StringBuilder(source).insert(source.lastIndexOf('}'), lemmas));
+        var proof = Run.of("prove", file.toString(), "--save-lemmas");
+        assertEquals(0, proof.exit(), proof::toString);
 
         var project = folder.resolve("failover");
         var export =
@@ -63,6 +62,7 @@ class FailoverTutorialTest {
                         file.toString(),
                         "--out",
                         project.toString(),
+                        "--no-lemma-search",
                         "--require",
                         "proved");
         assertEquals(0, export.exit(), export::toString);

@@ -57,6 +57,7 @@ public final class HtmlManual {
                     "glossary",
                     "search-reference",
                     "proof-reference",
+                    "lemma-search",
                     "limits",
                     "benchmarks",
                     "window",
