@@ -105,8 +105,8 @@ final class Comparisons {
         } else if (type == Optional.class) {
             addBoth(Atom.of(Operation.IS_PRESENT, term), 0, 2);
         } else if (type.isEnum()) {
-            List.of(type.getEnumConstants())
-                    .forEach(it -> addBoth(Atom.equal(term, vocabulary.constant(it)), 1, 0));
+            int cost = vocabulary.isParameterType(type) && !hints.thresholds().values().stream().allMatch(List::isEmpty) ? 14 : 0;
+ List.of(type.getEnumConstants()).forEach(it -> addBoth(Atom.equal(term, vocabulary.constant(it)), cost + 1, cost));
         } else if (type == String.class) {
             term.observations().values().stream()
                     .limit(MAX_STRING_CONSTANTS)
@@ -193,7 +193,7 @@ final class Comparisons {
                         6 + costOfOrder(b),
                         2 + costOfOrder(b));
             } else if (modulus == null && index.isComparableWith(b)) {
-                addBoth(Atom.equal(b, index), 4, 2);
+                addBoth(Atom.equal(b, index), a.slots() == b.slots() ? UNLIKELY : 4, 2);
                 add(Atom.equal(b, successorOf(index)).opposite(), 6);
             }
         }
@@ -243,7 +243,7 @@ if (!a.isComparableWith(b) || type == Optional.class || isTrivial || comparesTes
         }
         if (a.isNumber() && (a.kind().isCounter() || a.is(Operation.SIZE))) {
             addBoth(Atom.equal(b, successorOf(a)), UNLIKELY, 9);
-            add(Atom.less(successorOf(a), b), 12);
+            add(Atom.less(successorOf(a), b), UNLIKELY);
         } else if (hasRole(a, hints.orderedRoles())) {
             int cost = hints.moduli().isEmpty() ? 2 : UNLIKELY;
  addBoth(Atom.less(vocabulary.indexOf(a), vocabulary.indexOf(b)), cost + 1, cost);

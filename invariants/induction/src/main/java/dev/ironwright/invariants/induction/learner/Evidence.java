@@ -118,7 +118,7 @@ final class Evidence {
         var literals = new ArrayList<Literal>();
         for (var pattern : new WitnessPatterns(vocabulary, hints, subject, witness).find()) {
             var conditions = pattern.conditions();
-            int cost = PROVENANCE_COST + 3 * pattern.cost() - (pattern.order().isPresent() ? RARE : 0) + (sort.isHost() ? RARE : 0);
+            int cost = PROVENANCE_COST + 3 * pattern.cost() - (pattern.order().isPresent() ? RARE : 0) + (sort.isHost() || hints.countedMessages().isEmpty() && !subject.sort().isPacket() ? 2 * RARE : 0);
             // The senders that a host has collected are the usual start of a certificate.
             boolean isCollected =
                     pattern.equations().stream()

@@ -82,7 +82,15 @@ public final class Learner {
     }
 
     /// Returns a lemma that a state violates. It has been tested in only some of the samples.
-    public Optional<Lemma> exclude(State state) {
+    public Optional<Lemma> exclude(State state) { return search(state, true); }
+
+    /// Like [#exclude], but returns no lemma that [can form a chain][Lemma#canFormChain].
+    public Optional<Lemma> excludeDirectly(State state) { return search(state, false); }
+
+    /// Returns true if hosts stop voting for some packets once they have passed their ballots.
+    public boolean hasBallots() { return evidence.hasBallots(); }
+
+    private Optional<Lemma> search(State state, boolean allowsChains) {
         var truths = new HashMap<LemmaFamily, Set<BitSet>>();
         Optional<Lemma> best = Optional.empty();
         for (int level = 0; level < COST_LEVELS.size() && best.isEmpty(); level++) {
@@ -96,7 +104,7 @@ public final class Learner {
                 var family =
                         families.computeIfAbsent(
                                 signature, it -> new LemmaFamily(it, literalsOf(it)));
-                for (var truth : truths.computeIfAbsent(family, it -> it.truthsIn(state))) {
+                for (var truth : truths.computeIfAbsent(family, it -> it.truthsIn(state, allowsChains))) {
                     var lemma = family.exclude(truth, limit, it -> isPlausible(it, family));
                     if (lemma.isPresent()) {
                         best = lemma;

@@ -15,6 +15,16 @@ public record Lemma(List<Variable> variables, List<Condition> conditions, int co
         return Condition.exists(variables, Condition.all(conditions));
     }
 
+    /// Returns true if the lemma traces a remembered value to its origin. In a small state, such
+    /// lemmas can lead step by step to the first ballot, but in general that needs an induction.
+    public boolean canFormChain() {
+        var evidence = Condition.all(Values.filter(conditions, it -> !it.isLocal()));
+        var atoms = evidence.find(Atom.class);
+        boolean isRemembered = variables.size() > 1 || !variables.getFirst().sort().isPacket() || atoms.stream().anyMatch(it -> !it.predicate().guards().isEmpty());
+        boolean isCollected = atoms.stream().anyMatch(it -> it.right().isHost() && it.right().is(Operation.VARIABLE));
+        return !atoms.isEmpty() && evidence.find(Condition.Quorum.class).isEmpty() && isRemembered && !isCollected;
+    }
+
     /// Returns one lemma for both, if they differ only in a constant with which they compare.
     public Optional<Lemma> mergedWith(Lemma other) {
         var common = Values.filter(conditions, other.conditions::contains);

@@ -25,7 +25,8 @@ final class LemmaFamily {
     private final HittingSet solver;
     private final ViolationFinder tuples;
     private final List<long[]> admitted = new ArrayList<>();
-    private final BitSet unusable = new BitSet();
+    private final BitSet chainLinks = new BitSet();
+ private final BitSet unusable = new BitSet();
 
     /// No lemma below this cost excludes a tuple with this truth vector.
     private final Map<BitSet, Integer> leastCosts = new HashMap<>();
@@ -37,6 +38,7 @@ final class LemmaFamily {
         costs = sorted.stream().mapToInt(Literal::cost).toArray();
         for (int i = 0; i < costs.length; i++) {
             local.set(i, conditions[i].isLocal());
+ chainLinks.set(i, !local.get(i) && new Lemma(signature.variables(), List.of(conditions[i]), 0).canFormChain());
         }
         solver = new HittingSet(costs, wordsOf(local));
         tuples = new ViolationFinder(signature.variables(), List.copyOf(signature.joins()));
@@ -72,13 +74,15 @@ final class LemmaFamily {
     }
 
     /// Returns the distinct truth vectors of the tuples of a state.
-    Set<BitSet> truthsIn(State state) {
+    Set<BitSet> truthsIn(State state, boolean allowsChains) {
         var truths = new LinkedHashSet<BitSet>();
         tuples.anyMatch(
                 state,
                 true,
                 tuple -> {
-                    truths.add(BitSet.valueOf(truthOf(tuple, state)));
+                    var truth = BitSet.valueOf(truthOf(tuple, state));
+ if (!allowsChains) { truth.andNot(chainLinks); }
+ truths.add(truth);
                     return false;
                 });
         return truths;

@@ -40,6 +40,7 @@ public final class Vocabulary {
     private final List<Sort> sorts;
     private final List<State> samples;
     private final NumberKinds kinds;
+ private final Set<Type> parameterTypes = new HashSet<>();
     private final Expression bounds;
     private final Map<Sort, Observations> observations = new HashMap<>();
     private final Map<Variable, List<Expression>> fieldsByVariable = new HashMap<>();
@@ -54,6 +55,7 @@ public final class Vocabulary {
         this.sorts = sorts;
         this.samples = samples;
         kinds = new NumberKinds(model);
+ model.actions().forEach(action -> action.parameters().forEach(it -> parameterTypes.add(it.type())));
         bounds =
                 new Expression(
                         Operation.BOUNDS,
@@ -70,7 +72,10 @@ public final class Vocabulary {
         return samples;
     }
 
-    NumberKinds kinds() {
+    /// Returns true for the type of an action's parameter, whose values are usually mere data.
+ boolean isParameterType(Class<?> type) { return parameterTypes.contains(type); }
+
+ NumberKinds kinds() {
         return kinds;
     }
 
