@@ -256,7 +256,7 @@ final class LemmaProofRun {
                             T.log(() -> " . " + it);
                             progressListener.accept(prefix + it);
                         },
-                        new ProofMode.Candidate(shortCheck));
+                        new ProofMode.Candidate(shortCheck, search.orElseThrow().refutedGuesses()));
         return run.report(answers.during(run::run));
     }
 

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.prover;
 
+import java.util.Set;
+
 import java.util.Optional;
 import java.util.function.Predicate;
 import dev.ironwright.explorer.Report;
@@ -15,13 +17,15 @@ sealed interface ProofMode {
     record Searching(LemmaProofRun lemmas) implements ProofMode {}
 
     /// It returns to the search whose lemmas it checks, and which has done the short check.
-    record Candidate(Optional<Report> shortCheck) implements ProofMode {}
+    record Candidate(Optional<Report> shortCheck, Set<String> refutedGuesses) implements ProofMode {}
 
-    /// Returns true if all obligations hold without further lemmas.
+    
+
+ /// Returns true if all obligations hold without further lemmas.
     default boolean solve(SafetyRun safety, Samples samples, Optional<Report> check, Obligations obligations, Optional<ModelFinder> finder) {
         return switch (this) {
             case Plain _ -> safety.solve(obligations, finder, _ -> false);
-            case Candidate _ -> safety.solveCandidate();
+            case Candidate it -> safety.solveCandidate(it.refutedGuesses);
             case Searching(var lemmas) -> {
                 Predicate<OpenObligation> findsLemmas = it -> lemmas.run(safety, samples, check, it);
                 var evident = finder.flatMap(it -> safety.evidentFailure(obligations, it));

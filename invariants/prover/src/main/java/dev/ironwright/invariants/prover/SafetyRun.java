@@ -82,7 +82,7 @@ record SafetyRun(
     }
 
     /// Returns true if all obligations hold. Otherwise it lists a few, without explanations.
-    boolean solveCandidate() {
+    boolean solveCandidate(Set<String> refutedGuesses) { search.dropGuesses(refutedGuesses);
         return search.run(failure -> {
             analysis.add(failure);
             return analysis.failures().size() < MAX_FAILURES_OF_CANDIDATE;

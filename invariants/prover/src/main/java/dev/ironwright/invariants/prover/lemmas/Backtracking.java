@@ -30,10 +30,9 @@ final class Backtracking {
         int effort = efforts.merge(lemma, Math.max(0, costOf(premise) - ORDINARY_COST), Integer::sum);
         int round = retreatCounts.getOrDefault(lemma, 0) + 1;
         if (effort <= PATIENCE * round * round) { return false; }
-        retreatCounts.put(lemma, round);
-        reserve.add(lemma);
-        return true;
-    }
+        setAside(lemma); return true; }
+
+ void setAside(Lemma lemma) { retreatCounts.merge(lemma, 1, Integer::sum); reserve.add(lemma); }
 
     private int costOf(Lemma lemma) { return lemma.cost() + PENALTY * retreatCounts.getOrDefault(lemma, 0); }
 

@@ -48,7 +48,7 @@ final class LemmaSampler {
         var minimal = problem.sizes().minimal();
         rareStates = new RareStates(table.sorts(), problem.system().model());
         for (int i = 0; i < PLAIN_WALKS; i++) {
-            sample(i % 3 == 0 ? sizes.all().get(i % 2) : i % 9 == 1 && !minimal.isEmpty() ? walks.steps().any(minimal) : anySize());
+            sample(i % 3 == 0 ? sizes.all().get(i / 3 % 5 / 2) : i % 9 == 1 && !minimal.isEmpty() ? walks.steps().any(minimal) : anySize());
         }
         // A simple model soon stops showing new situations.
         int knownCount = 0;
@@ -118,20 +118,16 @@ final class LemmaSampler {
         }
     }
 
-    /// Returns the default roles with more data; the same with more hosts; and all smaller bounds
-    /// with values that no sample has.
-    List<Scope> scopes() {
-        return List.of(
-                scope(sizes.deeper(), false),
-                scope(sizes.wider(), false),
-                scope(sizes.deeper(), true));
-    }
+    /// Returns the scopes, in the order in which they are searched. The open ones keep lemmas from
+    /// relying on the sampled values.
+    List<Scope> scopes() { var small = new ScopeDomains.Extent(4, 2, false);
+      return List.of(scope(sizes.deeper(), small), scope(sizes.wider(), small), scope(sizes.deeper(), new ScopeDomains.Extent(5, 2, true)), scope(sizes.largest(), new ScopeDomains.Extent(7, 4, true))); }
 
-    private Scope scope(SizedInstance size, boolean isOpen) {
+ private Scope scope(SizedInstance size, ScopeDomains.Extent extent) {
         var bounds = table.datumOf(size.instance().bounds());
         var samples = Values.filter(walks.samples(), it -> it.bounds().equals(bounds));
         return new Scope(
-                new ScopeDomains(problem.system(), size, table.sorts(), samples, isOpen),
+                new ScopeDomains(problem.system(), size, table.sorts(), samples, extent),
                 problem.system().layout().roles());
     }
 }

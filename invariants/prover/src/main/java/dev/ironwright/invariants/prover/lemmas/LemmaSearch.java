@@ -47,7 +47,7 @@ public final class LemmaSearch {
     private final LemmaSampler sampler;
     private final List<Scope> scopes;
     private final Set<Term> symmetricSizes;
-    private final Learner learner; private final Backtracking backtracking = new Backtracking();
+    private final Learner learner; private final Set<String> refutedGuesses = new HashSet<>(); private final Backtracking backtracking = new Backtracking();
     private final CounterexampleReader reader;
     private final Set<Node> triedImplications = new HashSet<>();
     private Optional<ProofFindings.Failure> obstacle = Optional.empty();
@@ -64,13 +64,11 @@ public final class LemmaSearch {
         this.progressListener = progressListener;
         progressListener.accept("searching for lemmas: sampling states");
         T.mark("start");
-        graph = new ProofGraph(problem);
-        var formulas = graph.modelFormulas();
-        if (formulas.stream().mapToLong(Term::size).sum() > MAX_FORMULA_SIZE) {
-            throw new SearchFailedException("the model is too large for the search");
-        }
+        if (new ProofGraph(problem, refutedGuesses).modelFormulas().stream().mapToLong(Term::size).sum() > MAX_FORMULA_SIZE) { throw new SearchFailedException("the model is too large for the search"); }
         sampler = new LemmaSampler(problem, onViolation);
         scopes = sampler.scopes();
+        graph = graphWithTrueRoles(problem, scopes.getFirst(), refutedGuesses);
+        var formulas = graph.modelFormulas();
         var system = problem.system();
         var vocabulary =
                 new Vocabulary(
@@ -99,11 +97,28 @@ public final class LemmaSearch {
             }
         }
         learner = new Learner(vocabulary, hints, sampler::sampleNear);
+ ProofGraph.obligationsOf(graph.goals()).forEach(it -> it.avoidsChains = it.node.property.isPresent() && learner.hasBallots());
         reader =
                 new CounterexampleReader(
                         problem.model(), problem.sizes(), graph.state(), List.of(), Set.of());
         T.mark("sampled");
     }
+
+    /// The symbolic state depends on the guessed roles, so they are settled first.
+    private static ProofGraph graphWithTrueRoles(LemmaProblem problem, Scope scope, Set<String> refuted) {
+        while (true) {
+            var graph = new ProofGraph(problem, refuted);
+            var roles = Values.filter(graph.candidates(), Node::statesRole);
+            var failed = ProofGraph.obligationsOf(roles).filter(it -> new PremiseSearch(it, scope, problem.model().assumptions(), Set.of()).among(List.of(), graph.candidates()).isEmpty());
+            if (!refuted.addAll(failed.map(it -> it.node.toString()).toList())) {
+                roles.forEach(it -> it.obligations.clear());
+                return graph;
+            }
+        }
+    }
+
+    /// Returns the names of the guesses that are not inductive, which the prover need not attempt.
+    public Set<String> refutedGuesses() { return Set.copyOf(refutedGuesses); }
 
     /// Returns a step that breaks a claim from a state that no lemma excludes, once one is known.
     public Optional<ProofFindings.Failure> obstacle() {
@@ -196,7 +211,8 @@ public final class LemmaSearch {
     }
 
     private void advance(Obligation obligation, List<Node> candidates) {
-        var search = searchIn(scopes.get(obligation.passedCount), obligation);
+        if (isTooHard(obligation, obligation.passedCount)) { obligation.passedCount++; return; }
+ var search = searchIn(scopes.get(obligation.passedCount), obligation);
         var premises =
                 search.find(
                         obligation.premises,
@@ -208,6 +224,9 @@ public final class LemmaSearch {
             obligation.passedCount++;
         }
     }
+
+    /// The last scope is too large for arguments about quorums.
+    private boolean isTooHard(Obligation obligation, int scopeIndex) { return scopeIndex == scopes.size() - 1 && (obligation.node.isGuess() || obligation.keepsPremises || graph.candidates().stream().anyMatch(Node::counts)); }
 
     /// Z3 compares quorums more easily in one state than across a step.
     private void preferImplications() {
@@ -224,7 +243,7 @@ public final class LemmaSearch {
             if (!impliesAnother
                     && triedImplications.add(goal)
                     && goal.premises().stream().anyMatch(Node::counts)) {
-                var implication = goal.implication();
+                var implication = goal.implication(); implication.avoidsChains = true;
                 searchIn(scopes.getFirst(), implication)
                         .among(List.of(), neededCandidates())
                         .ifPresent(premises -> {
@@ -269,7 +288,7 @@ public final class LemmaSearch {
         users.forEach(
                 user -> replacements.put(user, Values.filter(user.premises, others::contains)));
         int count =
-                users.stream().mapToInt(it -> it.passedCount).max().orElse(0);
+                users.stream().mapToInt(it -> it.passedCount - (isTooHard(it, it.passedCount - 1) ? 1 : 0)).max().orElse(0);
         for (var scope : scopes.subList(0, count)) {
             for (var entry : replacements.entrySet()) {
                 var premises = searchIn(scope, entry.getKey()).among(entry.getValue(), others);
@@ -306,7 +325,8 @@ public final class LemmaSearch {
         var size = node.mayUseLemmas() ? reader.sizeOf(solution) : Optional.<SizedInstance>empty();
         var state =
                 size.filter(_ -> !obligation.isInitiation()).flatMap(it -> decode(it, solution));
-        var lemma = state.flatMap(this::exclude);
+        var lemma = state.flatMap(it -> exclude(it, obligation.avoidsChains));
+ if (obligation.avoidsChains && lemma.isEmpty()) { obligation.avoidsChains = false; return Optional.empty(); }
         if (lemma.isPresent() && node.lemma.isPresent() && backtracking.retreatsFrom(node.lemma.get(), lemma.get().lemma.orElseThrow())) {
             T.log(() -> "  R " + node);
             giveUp(node);
@@ -367,13 +387,13 @@ public final class LemmaSearch {
         }
     }
 
-    private Optional<Node> exclude(State state) {
+    private Optional<Node> exclude(State state, boolean avoidsChains) {
         long count = graph.needed().stream().filter(it -> it.lemma.isPresent()).count();
         progressListener.accept(
                 "searching for lemmas: %s in use, counterexample %s"
                         .formatted(count, ++counterexampleCount));
         while (true) {
-            var fresh = T.t("learn", () -> learner.exclude(state));
+            var fresh = T.t("learn", () -> avoidsChains ? learner.excludeDirectly(state) : learner.exclude(state));
  if (fresh.isPresent() && !T.t("retest", () -> learner.holdsInAllStates(fresh.get()))) { continue; }
  var lemma = backtracking.takeAgainst(state, fresh, learner::holdsInAllStates).or(() -> fresh);
             try {
@@ -404,7 +424,9 @@ public final class LemmaSearch {
         return node.isImplied() && node.declaredPremises.isEmpty();
     }
 
-    /// Tries induction instead of an implication, or else withdraws a candidate for good.
+    void setAside(Node node) { node.lemma.ifPresent(backtracking::setAside); giveUp(node); }
+
+ /// Tries induction instead of an implication, or else withdraws a candidate for good.
     void giveUp(Node node) {
         if (isImpliedBySearch(node)) {
             node.useInduction();

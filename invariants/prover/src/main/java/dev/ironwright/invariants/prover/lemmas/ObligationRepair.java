@@ -38,7 +38,7 @@ public record ObligationRepair(
                     !isCurrent
                             || excludeCounterexamples(obligation)
                             || proof.hasLemmas()
-                                    && (changePremises(obligation) || avoid(obligation));
+                                    && (breakChains(obligation) || changePremises(obligation) || avoid(obligation));
             obligation.isRepaired = true; obligation.keepsPremises = true;
         }
         return hasChanged;
@@ -93,6 +93,14 @@ public record ObligationRepair(
                 .or(() -> search.learnFrom(obligation, solution));
     }
 
+    private static boolean breakChains(Obligation obligation) {
+        if (obligation.isRepaired || obligation.premises.stream().noneMatch(Node::canFormChain) || obligation.node.counts()) { return false; }
+        obligation.avoidsChains = true;
+        obligation.premises = List.of();
+        obligation.passedCount = 0;
+        return true;
+    }
+
     /// Tries to replace each premise that counts by some that do not.
     private boolean changePremises(Obligation obligation) {
         if (obligation.isRepaired) {
@@ -127,15 +135,13 @@ public record ObligationRepair(
         return result.isProved();
     }
 
-    /// Withdraws the hardest lemma that takes part.
+    /// Sets a hard lemma aside. Those that count are usually indispensable, and thus come last.
     private boolean avoid(Obligation obligation) {
         var hardest =
                 LemmaSearch.isImpliedBySearch(obligation.node)
                         ? Optional.of(obligation.node)
-                        : Values.prepend(obligation.node, obligation.premises).stream()
-                                .filter(it -> it.lemma.isPresent())
-                                .max(Comparator.comparingInt(it -> it.burden));
-        hardest.ifPresent(search::giveUp);
+                        : obligation.premises.stream().filter(it -> it.lemma.isPresent() && !it.counts()).max(Comparator.comparingInt(it -> it.burden)).or(() -> Values.prepend(obligation.node, obligation.premises).stream().filter(it -> it.lemma.isPresent()).findFirst());
+        hardest.ifPresent(search::setAside);
         return hardest.isPresent();
     }
 }

@@ -93,12 +93,16 @@ final class ProofGraph {
             return property.filter(GuessedInvariant.class::isInstance).isPresent();
         }
 
-        boolean mayUseLemmas() {
+        boolean statesRole() { return property.orElse(null) instanceof GuessedInvariant guess && guess.role().isPresent(); }
+
+ boolean mayUseLemmas() {
             return !(property.orElse(null) instanceof GuessedInvariant guess)
                     || guess.mayNeedLemmas();
         }
 
-        boolean counts() {
+        boolean canFormChain() { return lemma.filter(Lemma::canFormChain).isPresent(); }
+
+ boolean counts() {
             return Aggregates.occurIn(formula);
         }
 
@@ -133,6 +137,9 @@ final class ProofGraph {
         /// Whether it is too hard for its premises to be exchanged only to save a lemma.
  boolean keepsPremises;
 
+ /// Whether it may not assume lemmas that can form a chain.
+ boolean avoidsChains;
+
  /// Whether Z3 has failed on it.
  boolean isRepaired;
 
@@ -162,8 +169,7 @@ final class ProofGraph {
         boolean mayAssume(Node premise) {
             boolean isDeclared =
                     node.declaredPremises.filter(it -> it.contains(premise)).isPresent();
-            return !isInitiation()
-                    && !premise.equals(node)
+            return !isInitiation() && !(avoidsChains && premise.canFormChain()) && !premise.equals(node)
                     && (premise.isGuess() || node.mayUseLemmas())
                     && (isDeclared || !(isImplication() && premise.isImplied()));
         }
@@ -208,22 +214,18 @@ final class ProofGraph {
     }
 
     private final LemmaProblem problem;
-    private final SymbolicState state;
+    private final SymbolicState state; private final Set<String> refutedGuesses;
     private final Map<String, Role> roles;
     private final Map<String, Cases<SymbolicState>> successors = new HashMap<>();
     private final List<Node> goals = new ArrayList<>();
     private final List<Node> candidates = new ArrayList<>();
 
-    ProofGraph(LemmaProblem problem) {
-        this.problem = problem;
-        var guesses = problem.guesses().stream().flatMap(it -> it.stream().limit(1)).toList();
+    /// @param refutedGuesses the names of the guesses to leave out; the graph adds to them
+ ProofGraph(LemmaProblem problem, Set<String> refutedGuesses) { this.problem = problem; this.refutedGuesses = refutedGuesses;
+ var guesses = problem.guesses().stream().flatMap(group -> group.stream().filter(it -> !refutedGuesses.contains(it.name())).limit(1)).toList();
         roles = GuessedInvariant.rolesByPath(guesses);
         state = problem.system().arbitraryState("", roles);
-        for (var guess : guesses) {
-            var node = add(guess);
-            // The state itself depends on the roles, so they cannot be withdrawn.
-            guess.role().ifPresent(_ -> node.obligations.clear());
-        }
+        guesses.forEach(this::add);
         var nodes = new HashMap<ClaimType, Node>();
         problem.claims().forEach(it -> nodes.put(it.claim().type(), add(it.claim())));
         for (var known : problem.claims()) {
@@ -282,8 +284,7 @@ final class ProofGraph {
                 withdraw(user);
             }
         }
-        if (node.property.orElseThrow() instanceof GuessedInvariant guess) {
-            problem.guesses()
+        if (node.property.orElseThrow() instanceof GuessedInvariant guess) { if (!guess.mayNeedLemmas()) { refutedGuesses.add(guess.name()); } problem.guesses()
                     .forEach(group ->
                             group.stream()
                                     .dropWhile(it -> !it.equals(guess))

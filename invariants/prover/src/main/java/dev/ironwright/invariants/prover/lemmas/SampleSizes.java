@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.prover.lemmas;
 
+import dev.ironwright.invariants.prover.value.UnknownValues;
+
 import dev.ironwright.invariants.prover.validation.ModelSizes;
 import dev.ironwright.invariants.prover.validation.ModelSizes.SizedInstance;
 import dev.ironwright.invariants.prover.value.Role;
@@ -16,7 +18,8 @@ import java.util.function.Predicate;
 ///
 /// @param deeper the default roles, with slightly more data, such as a third ballot
 /// @param wider the same with one more host in each role
-record SampleSizes(SizedInstance deeper, SizedInstance wider, List<SizedInstance> all) {
+/// @param largest has still more of both
+record SampleSizes(SizedInstance deeper, SizedInstance wider, SizedInstance largest, List<SizedInstance> all) {
     private static final int COUNT = 24;
     private static final int ATTEMPTS = 200;
     private static final int SMALL = 3;
@@ -30,10 +33,7 @@ record SampleSizes(SizedInstance deeper, SizedInstance wider, List<SizedInstance
                                 .anyMatch(role ->
                                         role.size()
                                                 .anySubterm(it ->
-                                                        it.name()
-                                                                .equals(
-                                                                        StatePaths.ofBound(
-                                                                                bound))));
+                                                        List.of(bound, StatePaths.length(bound)).contains(UnknownValues.readable(it.name()))));
         var deeper =
                 eachChanged(
                         sizes,
@@ -58,10 +58,14 @@ record SampleSizes(SizedInstance deeper, SizedInstance wider, List<SizedInstance
                         (name, value) ->
                                 switch (value) {
                                     case Number it when isRole.test(name) -> it.longValue() + 1;
-                                    case List<?> it when it.size() < SMALL -> longer(it);
+                                    case List<?> it when it.size() < SMALL || isRole.test(name) -> longer(it);
                                     default -> value;
                                 });
-        var all = new ArrayList<>(List.of(deeper, wider));
+        var largest = eachChanged(sizes, wider, (name, value) -> switch (value) {
+ case Number it -> it.longValue() + (isRole.test(name) ? 1 : 2);
+ case List<?> it -> longer(it);
+ default -> value; });
+ var all = new ArrayList<>(List.of(deeper, wider, largest));
         for (int i = 0; i < ATTEMPTS && all.size() < COUNT; i++) {
             sizes.changed(
                             sizes.base(),
@@ -72,7 +76,7 @@ record SampleSizes(SizedInstance deeper, SizedInstance wider, List<SizedInstance
                                             random))
                     .ifPresent(all::add);
         }
-        return new SampleSizes(deeper, wider, all);
+        return new SampleSizes(deeper, wider, largest, all);
     }
 
     /// Applies those of the changes that the model accepts.
@@ -92,8 +96,7 @@ record SampleSizes(SizedInstance deeper, SizedInstance wider, List<SizedInstance
 
     private static List<Object> longer(List<?> list) {
         var result = new ArrayList<Object>(list);
-        if (!list.isEmpty() && list.getLast() instanceof Number last) {
-            result.add(last.longValue() + 1);
+        if (!list.isEmpty() && list.getLast() instanceof Number) { result.add(list.stream().mapToLong(it -> ((Number) it).longValue()).max().orElseThrow() + 1);
         } else if (!list.isEmpty() && list.getLast() instanceof String last) {
             result.add(last + "x");
         }

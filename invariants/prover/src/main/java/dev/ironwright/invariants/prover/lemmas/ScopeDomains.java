@@ -35,26 +35,29 @@ final class ScopeDomains {
     /// Stands for the column of a nested collection, which is a different number in each row.
     static final long CONTENT_ID = Long.MAX_VALUE;
 
-    private static final int WIDTH = 4;
-    private static final int MAX_LENGTH = 2;
+    /// The extent of a scope.
+    ///
+    /// @param width the number of values of an integer
+    /// @param length the greatest length of a list
+    /// @param isOpen whether to admit all smaller bounds too, and values beyond the sampled ones
+    record Extent(int width, int length, boolean isOpen) {}
+
     private static final List<Long> BOOLEANS = List.of(0L, 1L);
 
     private final TransitionSystem system;
     private final SizedInstance size;
-    private final boolean isOpen;
+    private final Extent extent; private final boolean isOpen;
     private final Map<String, List<Long>> scalars = new HashMap<>();
     private final Map<String, List<List<Long>>> relations = new HashMap<>();
 
-    /// @param isOpen whether to admit all smaller bounds too, and values beyond the sampled ones
     ScopeDomains(
             TransitionSystem system,
             SizedInstance size,
             List<Sort> sorts,
             List<State> samples,
-            boolean isOpen) {
-        this.system = system;
+            Extent extent) { this.extent = extent; this.system = system;
         this.size = size;
-        this.isOpen = isOpen;
+        isOpen = extent.isOpen;
         for (var sort : sorts) {
             var seen = Observations.of(sort, samples);
             if (sort.isPacket()) {
@@ -100,7 +103,7 @@ final class ScopeDomains {
             }
             var element = list.get(Math.clamp(arguments.getFirst(), 0, list.size() - 1));
             return isOpen && element instanceof Number
-                    ? List.of(-1L, 0L, 1L, numberOf(element))
+                    ? Values.concat(List.of(-1L, 0L), Values.map(list, ScopeDomains::numberOf))
                     : List.of(numberOf(element));
         }
         return switch (value) {
@@ -110,7 +113,7 @@ final class ScopeDomains {
                     range(constant.getDeclaringClass().getEnumConstants().length);
             case Number number when isOpen ->
                     Values.append(
-                            range(Math.min(number.longValue(), WIDTH + 1)), number.longValue());
+                            range(Math.min(number.longValue(), extent.width)), number.longValue());
             default -> List.of(numberOf(value));
         };
     }
@@ -191,7 +194,7 @@ final class ScopeDomains {
             // A list that is never empty may have an entry for each host.
             long shortest =
                     seen.values().stream().mapToLong(it -> it.parts().size()).min().orElse(0);
-            scalar(StatePaths.length(path), range(Math.max(shortest, MAX_LENGTH) + 1));
+            scalar(StatePaths.length(path), range(Math.max(shortest, extent.length) + 1));
             add(elementType, StatePaths.element(path), seen.parts());
         } else if (raw == Map.class) {
             relations.put(
@@ -213,7 +216,7 @@ final class ScopeDomains {
     }
 
     /// Values beyond the sampled ones make a lemma state each limit that matters.
-    private static List<Long> leastOf(Observations seen, boolean goesBeyond) {
+    private List<Long> leastOf(Observations seen, boolean goesBeyond) {
         var values = new TreeSet<Long>();
         seen.values().forEach(it -> values.add(numberOf(it.object())));
         if (values.isEmpty()) {
@@ -222,6 +225,6 @@ final class ScopeDomains {
         if (goesBeyond) {
             values.addAll(List.of(values.first() - 1, values.last() + 1));
         }
-        return values.stream().limit(goesBeyond ? WIDTH + 1 : WIDTH).toList();
+        return values.stream().limit(extent.width).toList();
     }
 }
