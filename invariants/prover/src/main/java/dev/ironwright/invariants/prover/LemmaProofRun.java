@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /// The lemmas are compiled into a copy of the model and proved like any others, so the search is
 /// not trusted. Another thread may call [#result] when it abandons the run.
 final class LemmaProofRun {
-    private static final long SEARCH_WORK = Work.ofSeconds(Integer.getInteger("work", 90));
+    private static final long SEARCH_WORK = Work.ofSeconds(Integer.getInteger("work", 60));
     private static final long PARTIAL_RESULT_WORK = Work.ofSeconds(8);
     private static final int MAX_ATTEMPTS = Integer.getInteger("attempts", 5);
     private static final Pattern WORD = Pattern.compile("\\p{javaJavaIdentifierPart}+");
@@ -86,7 +86,7 @@ final class LemmaProofRun {
                 throw new SearchFailedException("the search does not support contracts");
             }
             if (!HangGuard.runWithinBudget(
-                            budget.subBudget(SEARCH_WORK), () -> alternate(safety, samples, open))
+                            budget.subBudget(hasOpaqueCode(safety) ? SEARCH_WORK / 8 : SEARCH_WORK), () -> alternate(safety, samples, open))
                     && !budget.isExhausted()) {
                 fail("the search reached its limit on work");
             }
@@ -112,7 +112,10 @@ final class LemmaProofRun {
         return proof.isPresent();
     }
 
-    private void fail(String reason) {
+    /// Such a model usually lacks a contract, which no lemma can replace.
+ private static boolean hasOpaqueCode(SafetyRun safety) { return !safety.translated().model().system().opaqueNames().isEmpty(); }
+
+ private void fail(String reason) {
         failure =
                 Optional.of(
                         new LemmaProof.Search(
@@ -153,7 +156,7 @@ final class LemmaProofRun {
             progressListener.accept(
                     "searching for lemmas: another way to show that "
                             + open.getFirst().description());
-            if (round == MAX_ATTEMPTS
+            if (round == MAX_ATTEMPTS || hasOpaqueCode(safety)
                     || Values.filter(open, it -> repair.repair(source, it)).isEmpty()) {
                 open.forEach(source::abandon);
                 throw new SearchFailedException(

@@ -15,9 +15,11 @@ public record Lemma(List<Variable> variables, List<Condition> conditions, int co
         return Condition.exists(variables, Condition.all(conditions));
     }
 
-    /// Returns true if the lemma traces a remembered value to its origin. In a small state, such
-    /// lemmas can lead step by step to the first ballot, but in general that needs an induction.
+    /// Returns true if the lemma traces a remembered value to its origin, or relates it to the
+    /// packets of collected hosts. In a small state, such lemmas can lead step by step to the first
+    /// ballot, but in general that needs an induction.
     public boolean canFormChain() {
+      if (conditions.stream().anyMatch(it -> it instanceof Atom atom && atom.truth() && atom.predicate().is(Operation.CONTAINS) && atom.right().isHost() && variables.getFirst().sort().isPacket())) { return true; }
         var evidence = Condition.all(Values.filter(conditions, it -> !it.isLocal()));
         var atoms = evidence.find(Atom.class);
         boolean isRemembered = variables.size() > 1 || !variables.getFirst().sort().isPacket() || atoms.stream().anyMatch(it -> !it.predicate().guards().isEmpty());

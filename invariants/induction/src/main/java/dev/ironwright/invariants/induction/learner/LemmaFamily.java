@@ -38,7 +38,7 @@ final class LemmaFamily {
         costs = sorted.stream().mapToInt(Literal::cost).toArray();
         for (int i = 0; i < costs.length; i++) {
             local.set(i, conditions[i].isLocal());
- chainLinks.set(i, !local.get(i) && new Lemma(signature.variables(), List.of(conditions[i]), 0).canFormChain());
+ chainLinks.set(i, (!local.get(i) || conditions[i] instanceof Condition.Atom atom && atom.predicate().is(Operation.CONTAINS)) && new Lemma(signature.variables(), List.of(conditions[i]), 0).canFormChain());
         }
         solver = new HittingSet(costs, wordsOf(local));
         tuples = new ViolationFinder(signature.variables(), List.copyOf(signature.joins()));

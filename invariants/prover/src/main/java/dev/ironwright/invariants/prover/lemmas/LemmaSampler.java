@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 
 /// Supplies a search with sampled states, and tests the claims in some of them.
 final class LemmaSampler {
-    private static final int FIRST_SAMPLES = 60_000;
+    private static final int FIRST_SAMPLES = 45_000;
     private static final int PLAIN_WALKS = 300; private static final int RESTART_LENGTH = 16;
     private static final int MAX_LENGTH = 90;
     private static final int STATES_PER_CLAIM_TEST = 48;
