@@ -24,14 +24,17 @@ record Anchoring(Vocabulary vocabulary, ModelHints hints) {
             result.add(comparesData ? new Literal(condition, literal.cost() + PENALTY) : literal);
             if (comparesData && literal.cost() < 2 * Literal.BASE_COST) {
                 for (var anchor : Values.filter(anchors, it -> (condition.slots() & it.condition().slots()) == it.condition().slots())) {
-                    result.add(new Literal(Condition.all(List.of(anchor.condition(), condition)), anchor.cost() + literal.cost()));
+                    result.add(new Literal(Condition.all(List.of(anchor.condition(), condition)), costOf(anchor) + literal.cost()));
                 }
             }
         }
         return result;
     }
 
-    private boolean isBallot(Expression term) { return !term.fieldName().isEmpty() && !term.operand(0).isOrdered() && Comparisons.hasMeaningfulOrder(term, vocabulary, hints); }
+    /// A remembered vote is better traced to the packet that it came from.
+ private static int costOf(Literal anchor) { return anchor.cost() + (((Atom) anchor.condition()).predicate().guards().isEmpty() ? 0 : PENALTY * 2 / 3); }
+
+ private boolean isBallot(Expression term) { return !term.fieldName().isEmpty() && !term.operand(0).isOrdered() && Comparisons.hasMeaningfulOrder(term, vocabulary, hints); }
 
     /// An equation of data is a premise, such as that two slots are the same.
     private static boolean isEquation(Condition condition) { return condition instanceof Atom atom && atom.isEquation(); }

@@ -148,7 +148,9 @@ final class Evidence {
                                 vote.member,
                                 vote.condition,
                                 CERTIFICATE_COST - 1 + pattern.cost() + 4 * (pattern.freeCount() - 1))) {
-                    var body = Condition.all(Values.append(conditions, quorum.condition()));
+                    // A certificate that every such packet has is better stated by a lemma of its own.
+ if (subjectOf(witness).examples().stream().allMatch(it -> it.satisfies(quorum.condition()))) { continue; }
+ var body = Condition.all(Values.append(conditions, quorum.condition()));
                     literals.add(new Literal(Condition.exists(witness, body), quorum.cost()));
                 }
             }
