@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.ironwright.junit.cascade.Cascade;
 import dev.ironwright.junit.dial.Dial;
 import dev.ironwright.junit.lamps.Lamps;
 import dev.ironwright.junit.turnstile.Turnstile;
@@ -74,18 +73,6 @@ class ProtocolProofTest {
         }
         var text = output.toString(StandardCharsets.UTF_8);
         assertTrue(text.contains("A sampled state violates WithinCapacity"), text);
-    }
-
-    @Tag("integration")
-    @Test
-    void lemmasAreSearchedUnlessThatIsDisabledOrAFailureIsExpected() {
-        ProtocolProof.assertProved(Cascade.class);
-        ProtocolProof.of(Cascade.class).expect("not-inductive:InOrder").run();
-        var failure =
-                assertThrows(
-                        AssertionFailedError.class,
-                        ProtocolProof.of(Cascade.class).noLemmaSearch()::run);
-        assertEquals("not-inductive", failure.getActual().getValue());
     }
 
     @Test

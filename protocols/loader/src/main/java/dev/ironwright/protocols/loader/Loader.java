@@ -150,7 +150,18 @@ public final class Loader {
                         sources,
                         Libraries.addedByUser(classPath(originalModel)),
                         Optional.empty());
-        var helperClassNames =
+        return loadEdited(compiledModel, protocolClass);
+}
+
+/// Like [#recompile], for a model that needs this process's class path, such as one in a test.
+/// For internal use; this member is not public API.
+public static Loaded recompileInProcess(Model originalModel, List<SourceFile> sources) {
+var protocol = new ClassPathProtocol(originalModel.type(), Optional.empty());
+return loadEdited(protocol.compileEdited(sources), originalModel.type());
+}
+
+private static Loaded loadEdited(CompiledModel compiledModel, Class<?> protocolClass) {
+var helperClassNames =
                 compiledModel.classes().allClasses().stream()
                         .filter(modelClass ->
                                 !modelClass.getPackageName().equals(protocolClass.getPackageName()))

@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.internal.induct;
 
+import dev.ironwright.protocols.loader.LoadException;
+
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
@@ -58,7 +60,12 @@ public record LemmaInserter(Span protocolSpan) {
                 loadedModel.sources().files().stream()
                         .map(file -> file.name().equals(editedFile.name()) ? editedFile : file)
                         .toList();
-        var copy = Loader.recompile(loadedModel.model(), files);
+        Loaded copy;
+try { copy = Loader.recompile(loadedModel.model(), files); } catch (LoadException e) {
+if (!Loader.classPath(loadedModel.model()).isEmpty()) { throw e; }
+// A model that a test has loaded may use the test's libraries.
+copy = Loader.recompileInProcess(loadedModel.model(), files);
+}
         return new Loaded(
                 loadedModel.name(),
                 copy.model(),

@@ -1,13 +1,20 @@
-package dev.ironwright.junit.cascade;
+package dev.ironwright.junit;
 
+import org.opentest4j.AssertionFailedError;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Outcome;
 import dev.ironwright.protocols.Setup;
 import dev.ironwright.protocols.SharedAction;
 import dev.ironwright.protocols.Specification;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+/// Tests the search for lemmas, on a model whose source file also needs JUnit.
+class ProofWithSearchTest {
 /// Three switches that close in order, whose claim needs a lemma about the middle one.
-public final class Cascade implements Specification<Cascade.Bounds> {
+public static final class Cascade implements Specification<Cascade.Bounds> {
     record Bounds() {}
 
     record State(boolean first, boolean second, boolean third) {}
@@ -36,5 +43,18 @@ public final class Cascade implements Specification<Cascade.Bounds> {
         public boolean holds() {
             return state.first || !state.third;
         }
+    }
+}
+
+    @Tag("integration")
+    @Test
+    void lemmasAreSearchedUnlessThatIsDisabledOrAFailureIsExpected() {
+        ProtocolProof.assertProved(Cascade.class);
+        ProtocolProof.of(Cascade.class).expect("not-inductive:InOrder").run();
+        var failure =
+                assertThrows(
+                        AssertionFailedError.class,
+                        ProtocolProof.of(Cascade.class).noLemmaSearch()::run);
+        assertEquals("not-inductive", failure.getActual().getValue());
     }
 }
