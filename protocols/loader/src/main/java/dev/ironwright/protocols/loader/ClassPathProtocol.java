@@ -62,14 +62,15 @@ record ClassPathProtocol(Class<?> protocolClass, Optional<String> variantName) {
     }
 
     /// Compiles edited sources of the model, which may include the test around the protocol.
-CompiledModel compileEdited(List<SourceFile> sources) {
-var compilation = Compilation.compile(sources, Libraries.onProcessClassPath(classPath()));
-var classFiles = compilation.classFiles();
-var classes = ModelClasses.of(classFiles, classFiles.keySet(), protocolClass);
-return new CompiledModel(sources, sources, classes, compilation.warnings(), Optional.empty(), Set.of());
-}
+    CompiledModel compileEdited(List<SourceFile> sources) {
+        var compilation = Compilation.compile(sources, Libraries.onProcessClassPath(classPath()));
+        var classFiles = compilation.classFiles();
+        var classes = ModelClasses.of(classFiles, classFiles.keySet(), protocolClass);
+        return new CompiledModel(
+                sources, sources, classes, compilation.warnings(), Optional.empty(), Set.of());
+    }
 
-private CompiledModel fromClassFiles(Optional<Class<?>> topLevelClass) {
+    private CompiledModel fromClassFiles(Optional<Class<?>> topLevelClass) {
         if (variantName.isPresent()) {
             throw new LoadException(
                     ("the source file %s.java was not found, so the variant %s cannot be applied;"

@@ -151,17 +151,17 @@ public final class Loader {
                         Libraries.addedByUser(classPath(originalModel)),
                         Optional.empty());
         return loadEdited(compiledModel, protocolClass);
-}
+    }
 
-/// Like [#recompile], for a model that needs this process's class path, such as one in a test.
-/// For internal use; this member is not public API.
-public static Loaded recompileInProcess(Model originalModel, List<SourceFile> sources) {
-var protocol = new ClassPathProtocol(originalModel.type(), Optional.empty());
-return loadEdited(protocol.compileEdited(sources), originalModel.type());
-}
+    /// Like [#recompile], for a model that needs this process's class path, such as one in a test.
+    /// For internal use; this member is not public API.
+    public static Loaded recompileInProcess(Model originalModel, List<SourceFile> sources) {
+        var protocol = new ClassPathProtocol(originalModel.type(), Optional.empty());
+        return loadEdited(protocol.compileEdited(sources), originalModel.type());
+    }
 
-private static Loaded loadEdited(CompiledModel compiledModel, Class<?> protocolClass) {
-var helperClassNames =
+    private static Loaded loadEdited(CompiledModel compiledModel, Class<?> protocolClass) {
+        var helperClassNames =
                 compiledModel.classes().allClasses().stream()
                         .filter(modelClass ->
                                 !modelClass.getPackageName().equals(protocolClass.getPackageName()))

@@ -1,7 +1,5 @@
 package dev.ironwright.invariants.internal.induct;
 
-import dev.ironwright.protocols.loader.LoadException;
-
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
@@ -10,6 +8,7 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -61,11 +60,15 @@ public record LemmaInserter(Span protocolSpan) {
                         .map(file -> file.name().equals(editedFile.name()) ? editedFile : file)
                         .toList();
         Loaded copy;
-try { copy = Loader.recompile(loadedModel.model(), files); } catch (LoadException e) {
-if (!Loader.classPath(loadedModel.model()).isEmpty()) { throw e; }
-// A model that a test has loaded may use the test's libraries.
-copy = Loader.recompileInProcess(loadedModel.model(), files);
-}
+        try {
+            copy = Loader.recompile(loadedModel.model(), files);
+        } catch (LoadException e) {
+            if (!Loader.classPath(loadedModel.model()).isEmpty()) {
+                throw e;
+            }
+            // A model that a test has loaded may use the test's libraries.
+            copy = Loader.recompileInProcess(loadedModel.model(), files);
+        }
         return new Loaded(
                 loadedModel.name(),
                 copy.model(),

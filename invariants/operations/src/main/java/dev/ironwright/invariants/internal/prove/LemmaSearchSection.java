@@ -95,10 +95,13 @@ public record LemmaSearchSection(ProofDocument document) {
 
     String hintAdvice() {
 
-        boolean canUseHint = document.obstacle().isPresent() || !document.inferredLemmas().isEmpty();
-return "If the first state shown is unreachable, write an invariant that excludes it"
+        boolean canUseHint =
+                document.obstacle().isPresent() || !document.inferredLemmas().isEmpty();
+        return "If the first state shown is unreachable, write an invariant that excludes it"
                 + (ignoresDeclaredLemmas() ? ", and " + Advice.SELECT_CLAIM.text() : "")
-                + (canUseHint ? ". The search builds on your lemmas, so one may finish the proof." : ".");
+                + (canUseHint
+                        ? ". The search builds on your lemmas, so one may finish the proof."
+                        : ".");
     }
 
     /// Returns advice, preceded by a space, if the proof failed at a saved lemma.

@@ -64,11 +64,15 @@ public record ProofDocument(
     /// Returns the step at which the search for lemmas failed. It replaces the counterexamples of
     /// the open obligations, which found lemmas may exclude.
     public Optional<ProofFindings.Failure> obstacle() {
-        boolean isOpen =
-                proofReport.outcome() instanceof ProofOutcome.NotInductive
-                        || (proofReport.outcome() instanceof ProofOutcome.Undecided it
-                                && it.cause() == ProofOutcome.Undecided.Cause.SOLVER);
-        return inference.flatMap(ProofInference::obstacle).filter(_ -> isOpen);
+        var obstacle = inference.flatMap(ProofInference::obstacle);
+        return switch (proofReport.outcome()) {
+            case ProofOutcome.NotInductive _ -> obstacle;
+            // Otherwise the cause may be opaque code, which needs a contract instead of a lemma.
+            case ProofOutcome.Undecided undecided
+                    when undecided.cause() == ProofOutcome.Undecided.Cause.SOLVER ->
+                    obstacle.filter(it -> it.counterexample().orElseThrow().isConfirmed());
+            default -> Optional.empty();
+        };
     }
 
     public ReportDocument fullReport() {
