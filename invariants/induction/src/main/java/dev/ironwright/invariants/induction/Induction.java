@@ -9,15 +9,11 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome;
 import dev.ironwright.invariants.induction.inference.InferenceRequest;
 import dev.ironwright.invariants.induction.inference.InvariantInferrer;
-import dev.ironwright.invariants.induction.inference.ProofTarget;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /// Checks and infers inductive invariants for a finite instance of a model.
 public final class Induction {
@@ -77,42 +73,7 @@ public final class Induction {
             InferenceRequest request,
             Control control,
             Consumer<String> progressListener) {
-        return infer(instance, request, Optional.empty(), control, progressListener);
-    }
 
-    /// Searches for lemmas until they complete a proof for all bounds, and returns the last ones.
-    /// They are candidates: only that proof confirms them.
-    @CheckReturnValue
-    public static InferenceOutcome inferForProof(
-            Instance instance,
-            InferenceRequest request,
-            ProofTarget target,
-            Control control,
-            Consumer<String> progressListener) {
-        var names = request.propertyNames();
-        Predicate<Instance> hasProperties =
-                it -> names.stream().allMatch(name -> it.model().claim(name).isPresent());
-        UnaryOperator<List<Instance>> slice =
-                instances ->
-                        instances.stream()
-                                .filter(hasProperties)
-                                .map(it -> new ModelSlicer(it).sliceTo(names, List.of(), false))
-                                .toList();
-        var slicedTarget =
-                new ProofTarget(
-                        target.covers().and(hasProperties),
-                        slice.apply(target.nearbyInstances()),
-                        slice.apply(target.largeInstances()),
-                        target.isProvedWith());
-        return infer(instance, request, Optional.of(slicedTarget), control, progressListener);
-    }
-
-    private static InferenceOutcome infer(
-            Instance instance,
-            InferenceRequest request,
-            Optional<ProofTarget> proofTarget,
-            Control control,
-            Consumer<String> progressListener) {
         var budget = new TimeBudget(request.limits(), control);
         var slicedInstance =
                 new ModelSlicer(instance).sliceTo(request.propertyNames(), List.of(), false);
@@ -122,7 +83,6 @@ public final class Induction {
                         request,
                         budget,
                         LemmaFinder.takenNames(instance.model()),
-                        proofTarget,
                         progressListener);
         HangGuard.runWithWatchdog(Plan.DEFAULT.stepTime(), budget, inferrer::run);
         return inferrer.bestOutcomeSoFar();

@@ -48,7 +48,6 @@ class WorkBudgetTest {
                         new InferenceRequest(PROPERTIES, limits, PLAN, _ -> true),
                         budget,
                         Set.of(),
-                        Optional.empty(),
                         progress -> {
                             log.add(progress + " " + budget.spentWork());
                             Uninterruptibles.sleepUninterruptibly(pause);

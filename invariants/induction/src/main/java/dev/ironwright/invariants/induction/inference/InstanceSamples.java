@@ -23,14 +23,6 @@ final class InstanceSamples {
         return List.copyOf(failures);
     }
 
-    boolean hasViolation() {
-        return failures.stream().anyMatch(it -> it.violation().isPresent());
-    }
-
-    List<StateSample> safeSamples() {
-        return samplesByBounds.values().stream().flatMap(Optional::stream).toList();
-    }
-
     /// Returns empty if the model fails in a sampled state, because such an instance is
     /// neither evidence for lemmas nor a source of them.
     Optional<StateSample> sampleIfSafe(Instance instance) {

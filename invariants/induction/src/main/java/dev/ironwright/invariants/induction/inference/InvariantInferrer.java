@@ -51,7 +51,6 @@ public final class InvariantInferrer {
     private final List<StateSample> trainingSamples = new ArrayList<>();
     private final InstanceSamples otherSamples = new InstanceSamples();
     private final FalseLemmas falseLemmas = new FalseLemmas();
-    private final Optional<ProofTarget> proofTarget;
     private Optional<Instance> refutedInstance = Optional.empty();
     private volatile @Nullable InferenceOutcome outcome;
     private volatile Optional<InferenceOutcome.InductionCounterexample> lastCounterexample =
@@ -61,15 +60,12 @@ public final class InvariantInferrer {
 
     /// @param instance the instance with only the properties and constraints as its claims
     /// @param usedNames the names that new records must not have
-    /// @param proofTarget the proof that replaces the validation of the lemmas, if any
     public InvariantInferrer(
             Instance instance,
             InferenceRequest request,
             TimeBudget budget,
             Set<String> usedNames,
-            Optional<ProofTarget> proofTarget,
             Consumer<String> progressListener) {
-        this.proofTarget = proofTarget;
         this.instance = instance;
         this.request = request;
         this.budget = budget;
@@ -113,14 +109,7 @@ public final class InvariantInferrer {
                 InductionProblem.withLargestDomains(instance, observedValues, request.limits());
         var prover = new Prover(problem, observedValues, request.limits(), request.propertyNames());
         collectTrainingSamples(sample);
-        if (proofTarget.isPresent() && otherSamples.hasViolation()) {
-            outcome =
-                    new InferenceOutcome.Unknown(
-                            "a property is violated at other bounds",
-                            Optional.empty(),
-                            otherSamples.failures());
-            return;
-        }
+        
         strengthen(prover, reachability);
     }
 
@@ -141,9 +130,7 @@ public final class InvariantInferrer {
                         new LemmaGeneralizer.InductiveLemmas(
                                 search, List.of(prover), closure.neededLemmas(), Optional.empty());
                 var richerSearches = stageSearches.subList(stageIndex + 1, stageSearches.size());
-                proofTarget.ifPresentOrElse(
-                        target -> refineLemmas(result, richerSearches, target),
-                        () -> generalizeLemmas(result, richerSearches));
+                generalizeLemmas(result, richerSearches);
                 return;
             }
             var unprovedGoal = closure.unprovedGoal().get();
@@ -169,7 +156,7 @@ public final class InvariantInferrer {
     private void collectTrainingSamples(StateSample sample) {
         progressListener.accept("exploring other bounds");
         trainingSamples.add(sample);
-        for (var otherInstance : covered(new NearbyBounds(instance).trainingInstances().stream())) {
+        for (var otherInstance : new NearbyBounds(instance).trainingInstances()) {
             if (trainingSamples.stream().mapToInt(StateSample::stateCount).sum()
                     < MAX_TRAINING_STATES) {
                 otherSamples.sampleIfSafe(otherInstance).ifPresent(trainingSamples::add);
@@ -257,69 +244,7 @@ public final class InvariantInferrer {
         outcome = new InferenceOutcome.Violated(violation.property(), violation.tuple(), trace);
     }
 
-    /// Omits the base instance, and those that the proof does not cover.
-    private List<Instance> covered(Stream<Instance> instances) {
-        return instances
-                .filter(it -> !it.bounds().equals(instance.bounds()))
-                .filter(it -> proofTarget.map(target -> target.covers().test(it)).orElse(true))
-                .toList();
-    }
-
-    private void refineLemmas(
-            LemmaGeneralizer.InductiveLemmas firstResult,
-            List<Supplier<InvariantStrengthening>> richerSearches,
-            ProofTarget target) {
-        publishCandidate(firstResult);
-        var nearbyBounds = new NearbyBounds(instance);
-        var validationInstances =
-                covered(
-                        nearbyBounds.validationInstances().stream()
-                                .limit(nearbyBounds.requiredValidationCount()));
-        var nearbyInstances =
-                covered(
-                        Streams.concat(
-                                trainingSamples.stream()
-                                        .limit(LemmaGeneralizer.MAX_PROVERS)
-                                        .map(StateSample::instance),
-                                target.nearbyInstances().stream(),
-                                validationInstances.stream()));
-        var refinement =
-                new LemmaRefinement(
-                        firstResult,
-                        richerSearches,
-                        otherSamples,
-                        falseLemmas,
-                        request,
-                        progressListener);
-        var result =
-                refinement.run(
-                        validationInstances,
-                        new ProofTarget(
-                                target.covers(),
-                                nearbyInstances,
-                                target.largeInstances(),
-                                target.isProvedWith()),
-                        it -> target.isProvedWith().test(publishCandidate(it).lemmas()),
-                        budget);
-        publishCandidate(result);
-    }
-
-    private InferenceOutcome.Inductive publishCandidate(
-            LemmaGeneralizer.InductiveLemmas candidate) {
-        refutedInstance = candidate.refutedInstance();
-        var proof =
-                new InductiveProof(candidate.provers(), candidate.lemmas(), javaText, usedNames);
-        var validations =
-                refutedInstance
-                        .flatMap(otherSamples::sampleIfSafe)
-                        .map(it -> proof.validateIn(it, falseLemmas))
-                        .stream()
-                        .toList();
-        var result =
-                proof.toOutcome(collectEvidence(proof, candidate.search(), validations, false));
-        outcome = result;
-        return result;
-    }
+    
 
     /// Runs a task that only improves the presentation, for a fraction of the work done so
     /// far. Returns whether it finished.

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /// A small instance often has an invariant in a simpler language than the protocol needs in
 /// general. If a larger instance has none in that language, the next language is tried.
 final class LemmaGeneralizer {
-    static final int MAX_PROVERS = 12;
+    private static final int MAX_PROVERS = 12;
     private static final int PLANNED_WORK_DIVISOR = 40;
     private static final int RICHER_LANGUAGE_WORK_FACTOR = 3;
     private static final int MAX_DOMAIN_VALUES = 5_000;
@@ -91,7 +91,7 @@ final class LemmaGeneralizer {
             var prover =
                     provers.size() < MAX_PROVERS
                             ? proversBySample.computeIfAbsent(
-                                    sample, it -> createProver(it, request, provers.getFirst()))
+                                    sample, it -> createProver(it, provers.getFirst()))
                             : Optional.<Prover>empty();
             if (prover.isEmpty() || provers.contains(prover.get())) {
                 continue;
@@ -118,8 +118,7 @@ final class LemmaGeneralizer {
     }
 
     /// Returns a prover for the instance of a sample, unless that is too large.
-    static Optional<Prover> createProver(
-            StateSample sample, InferenceRequest request, Prover firstProver) {
+    private Optional<Prover> createProver(StateSample sample, Prover firstProver) {
         var requestedLimits = request.limits();
         var limits =
                 new InductionLimits(
