@@ -52,7 +52,7 @@ class GeneralLemmasTest {
     @Test
     void lemmaSaysThatSomeHostExists() throws IOException {
         var lemmas = generalLemmas("Baton", source("Baton"), "NoAlarm", "spares=4");
-        assertTrue(lemmas.contains("record SomeRunner(Hosts<Runner> runnerHosts)"), lemmas);
+        assertTrue(lemmas.contains("record SomeRunnerHolds(Hosts<Runner> runnerHosts)"), lemmas);
     }
 
     @Tag("integration")

@@ -206,7 +206,7 @@ class InferTest {
         assertEquals(0, run.exit(), run.out() + run.err());
         var cause = run.json().getAsJsonObject("counterexample");
         assertEquals("Watch", cause.get("action").getAsString());
-        assertEquals("No alarm is in the network.", cause.get("lemma").getAsString());
+        assertEquals("No Alarm is in the network.", cause.get("lemma").getAsString());
     }
 
     @Test

@@ -14,10 +14,9 @@ import dev.ironwright.invariants.induction.counterexample.RelevanceAnalysis;
 import dev.ironwright.invariants.induction.domain.GlobalStateConverter;
 import dev.ironwright.invariants.induction.formula.SecondCopy;
 import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
-import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.BoundedLemma;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.lemma.LemmaLanguage;
-import dev.ironwright.invariants.induction.lemma.LemmaPrinter;
 import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.moves.TransitionSet;
 import dev.ironwright.invariants.induction.sample.NearbyBounds;
@@ -49,10 +48,9 @@ final class CounterexampleDiagnosis {
     private final InductionProblem problem;
     private final ReachabilitySearch reachability;
     private final Supplier<LemmaFinder> lemmaFinder;
-    private final JavaSourceFormatter javaText;
     private final Set<String> usedClaimNames;
     private final Map<String, ReachabilityResult> reachabilityByClaim = new HashMap<>();
-    private final Map<Lemma, String> sourceBySuggestedLemma = new LinkedHashMap<>();
+    private final Map<BoundedLemma, String> sourceBySuggestedLemma = new LinkedHashMap<>();
 
     /// A broken proof obligation, with the solver's query and its confirmed solution.
     record FailedObligation(
@@ -68,7 +66,7 @@ final class CounterexampleDiagnosis {
         this.problem = problem;
         this.reachability = reachability;
         var instance = problem.space().instance();
-        javaText = new JavaSourceFormatter(instance.model().type(), _ -> true);
+        var javaText = new JavaSourceFormatter(instance.model().type(), _ -> true);
         usedClaimNames = LemmaFinder.takenNames(instance.model());
         lemmaFinder =
                 Suppliers.memoize(() -> {
@@ -208,7 +206,7 @@ final class CounterexampleDiagnosis {
                 .orElse("");
     }
 
-    private Optional<Lemma> findExcludingLemma(FactStep step) {
+    private Optional<BoundedLemma> findExcludingLemma(FactStep step) {
         return lemmaFinder
                 .get()
                 .findLemmaExcluding(
@@ -219,7 +217,8 @@ final class CounterexampleDiagnosis {
     /// Returns a single lemma that rules out all counterexamples to a failed proof obligation,
     /// or empty if none is found. Tries several lemmas, starting with `firstLemma`, because a
     /// lemma derived from one counterexample may depend on an irrelevant field.
-    private Optional<Lemma> lemmaExcludingAll(FailedObligation failure, Lemma firstLemma) {
+    private Optional<BoundedLemma> lemmaExcludingAll(
+            FailedObligation failure, BoundedLemma firstLemma) {
         var solver = problem.solver();
         var candidateLemma = Optional.of(firstLemma);
         var remainingQuery = failure.query;
@@ -240,8 +239,7 @@ final class CounterexampleDiagnosis {
         return Optional.empty();
     }
 
-    private String lemmaSource(Lemma lemma) {
-        var lemmaText = new LemmaPrinter(lemma);
-        return lemmaText.recordSource(lemmaText.reserveUniqueName(usedClaimNames), javaText);
+    private String lemmaSource(BoundedLemma lemma) {
+        return lemma.recordSource(lemma.reserveName(usedClaimNames));
     }
 }

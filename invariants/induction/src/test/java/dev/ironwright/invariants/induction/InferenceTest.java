@@ -47,7 +47,7 @@ class InferenceTest {
                 assertInstanceOf(
                         InferenceOutcome.Inductive.class,
                         infer(instance(Permit.class), new Control(), "OneHas"));
-        assertEquals("PassImpliesNotHostHas", found.lemmas().getFirst().name());
+        assertEquals("PassImpliesNoHostHas", found.lemmas().getFirst().name());
         assertTrue(
                 found.lemmas().size() <= 3, "one pass is in flight: one source, one destination");
         assertEquals(List.of("Pass"), found.singleCopyMessages());
@@ -79,7 +79,7 @@ class InferenceTest {
         assertTrue(
                 found.lemmas().stream()
                         .anyMatch(it ->
-                                it.comment().matches("Always host.count [=>]= host.items.size.")),
+                                it.comment().equals("The host's items size is the host's count.")),
                 () ->
                         Values.map(found.lemmas(), InferenceOutcome.InferredLemma::comment)
                                 .toString());

@@ -18,7 +18,6 @@ import dev.ironwright.invariants.induction.formula.Formula;
 import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.lemma.LemmaLanguage;
-import dev.ironwright.invariants.induction.lemma.LemmaPrinter;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.invariants.induction.solver.SolverResult;
@@ -113,7 +112,7 @@ class SplitVariablesTest {
                         .findLemmaExcluding(space, state, state)
                         .orElseThrow();
         assertTrue(lemma.violationFormula(space).holds(state));
-        var source = new LemmaPrinter(lemma).recordSource("Lemma", formatter);
+        var source = lemma.recordSource("Lemma");
         for (var text : List.of("@In(\"ids\") int id", "term().get(id)", "saved().get(id)")) {
             assertTrue(source.contains(text), source);
         }

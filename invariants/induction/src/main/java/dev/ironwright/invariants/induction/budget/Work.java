@@ -23,12 +23,9 @@ public enum Work {
     FORMULA_NODE(5_000),
     /// The evaluation of a lemma's literals for one binding.
     LEMMA_BINDING(100),
-    VISITED_BINDING(200),
+
     ATOM_EVALUATION(25),
-    VECTOR_COMPARISON(5),
-    /// The ranking of an atom for a hitting set.
-    ATOM_RANKING(1_000),
-    HITTING_SET_NODE(200);
+    VECTOR_COMPARISON(5);
 
     private static final long UNITS_PER_MILLISECOND = 1_000_000;
 

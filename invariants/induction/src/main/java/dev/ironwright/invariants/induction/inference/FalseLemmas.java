@@ -1,7 +1,6 @@
 package dev.ironwright.invariants.induction.inference;
 
-import dev.ironwright.invariants.induction.lemma.Lemma;
-import dev.ironwright.invariants.induction.lemma.LemmaPrinter;
+import dev.ironwright.invariants.induction.lemma.BoundedLemma;
 import dev.ironwright.invariants.induction.sample.StateSample;
 
 import java.util.OptionalInt;
@@ -15,10 +14,10 @@ final class FalseLemmas {
     private final Set<String> statements = ConcurrentHashMap.newKeySet();
 
     /// Returns the index of the first state of a sample that violates a lemma.
-    OptionalInt findViolation(Lemma lemma, StateSample sample) {
+    OptionalInt findViolation(BoundedLemma lemma, StateSample sample) {
         var stateIndex = sample.findSatisfyingState(lemma.violationFormula(sample));
         if (stateIndex.isPresent() || lemma.hasEvaluationError()) {
-            statements.add(new LemmaPrinter(lemma).englishSentence());
+            statements.add(lemma.comment());
         }
         return stateIndex;
     }

@@ -1,9 +1,7 @@
 package dev.ironwright.invariants.induction.inference;
 
 import dev.ironwright.explorer.Trace;
-import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
-import dev.ironwright.invariants.induction.lemma.Lemma;
-import dev.ironwright.invariants.induction.lemma.LemmaPrinter;
+import dev.ironwright.invariants.induction.lemma.BoundedLemma;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.invariants.induction.solver.SolverResult;
 
@@ -21,30 +19,22 @@ import java.util.Set;
 /// Presents an inductive set of lemmas: their names, source, dependencies and counterexamples.
 final class InductiveProof {
     private final List<Prover> provers;
-    private final Set<Lemma> lemmas;
-    private final JavaSourceFormatter javaText;
+    private final Set<BoundedLemma> lemmas;
     private final Map<ProofGoal, String> namesByGoal = new LinkedHashMap<>();
     private final Map<ProofGoal, Set<ProofGoal>> dependenciesByGoal = new LinkedHashMap<>();
-    private final Map<Lemma, InferenceOutcome.InductionCounterexample> counterexamplesByLemma =
-            new HashMap<>();
+    private final Map<BoundedLemma, InferenceOutcome.InductionCounterexample>
+            counterexamplesByLemma = new HashMap<>();
 
     /// @param usedNames the names that the model uses
-    InductiveProof(
-            List<Prover> provers,
-            Set<Lemma> lemmas,
-            JavaSourceFormatter javaText,
-            Set<String> usedNames) {
+    InductiveProof(List<Prover> provers, Set<BoundedLemma> lemmas, Set<String> usedNames) {
         this.provers = List.copyOf(provers);
         this.lemmas = lemmas;
-        this.javaText = javaText;
         var takenNames = new HashSet<>(usedNames);
         for (var goal : provers.getFirst().rootGoals()) {
             namesByGoal.put(goal, goal instanceof ProofGoal.Property(var name) ? name : "(types)");
         }
         for (var lemma : lemmas) {
-            namesByGoal.put(
-                    new ProofGoal.HelperLemma(lemma),
-                    new LemmaPrinter(lemma).reserveUniqueName(takenNames));
+            namesByGoal.put(new ProofGoal.HelperLemma(lemma), lemma.reserveName(takenNames));
         }
     }
 
@@ -123,7 +113,8 @@ final class InductiveProof {
         return usedGoals;
     }
 
-    private Optional<InferenceOutcome.InductionCounterexample> counterexampleWithout(Lemma lemma) {
+    private Optional<InferenceOutcome.InductionCounterexample> counterexampleWithout(
+            BoundedLemma lemma) {
         var otherLemmas = new LinkedHashSet<>(lemmas);
         otherLemmas.remove(lemma);
         for (var prover : provers) {
@@ -172,13 +163,12 @@ final class InductiveProof {
                 singleCopyMessages.add(lemma.singleCopyMessageType().get().getSimpleName());
                 continue;
             }
-            var text = new LemmaPrinter(lemma);
             var name = goalName(new ProofGoal.HelperLemma(lemma));
             inferredLemmas.add(
                     new InferenceOutcome.InferredLemma(
                             name,
-                            text.englishSentence(),
-                            text.recordSource(name, javaText),
+                            lemma.comment(),
+                            lemma.recordSource(name),
                             Optional.ofNullable(counterexamplesByLemma.get(lemma))));
         }
         var dependencies = new LinkedHashMap<String, List<String>>();

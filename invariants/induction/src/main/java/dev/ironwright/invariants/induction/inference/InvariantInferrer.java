@@ -1,7 +1,5 @@
 package dev.ironwright.invariants.induction.inference;
 
-import com.google.common.collect.Streams;
-
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.StateClaims;
@@ -15,7 +13,6 @@ import dev.ironwright.invariants.induction.domain.StateSpace;
 import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.lemma.LemmaLanguage;
-import dev.ironwright.invariants.induction.lemma.LemmaPrinter;
 import dev.ironwright.invariants.induction.sample.NearbyBounds;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
@@ -109,7 +106,7 @@ public final class InvariantInferrer {
                 InductionProblem.withLargestDomains(instance, observedValues, request.limits());
         var prover = new Prover(problem, observedValues, request.limits(), request.propertyNames());
         collectTrainingSamples(sample);
-        
+
         strengthen(prover, reachability);
     }
 
@@ -176,12 +173,11 @@ public final class InvariantInferrer {
                             .prover()
                             .toCounterexample("(types)", Optional.empty(), unprovedGoal.step());
             case ProofGoal.HelperLemma(var lemma) -> {
-                var text = new LemmaPrinter(lemma);
                 yield unprovedGoal
                         .prover()
                         .toCounterexample(
-                                text.reserveUniqueName(new HashSet<>(usedNames)),
-                                Optional.of(text.englishSentence()),
+                                lemma.reserveName(new HashSet<>(usedNames)),
+                                Optional.of(lemma.comment()),
                                 unprovedGoal.step());
             }
         };
@@ -244,8 +240,6 @@ public final class InvariantInferrer {
         outcome = new InferenceOutcome.Violated(violation.property(), violation.tuple(), trace);
     }
 
-    
-
     /// Runs a task that only improves the presentation, for a fraction of the work done so
     /// far. Returns whether it finished.
     private boolean runOptionalPhase(String description, Runnable task) {
@@ -262,8 +256,7 @@ public final class InvariantInferrer {
             LemmaGeneralizer.InductiveLemmas firstResult,
             List<Supplier<InvariantStrengthening>> richerSearches) {
         publishOutcome(
-                new InductiveProof(
-                        firstResult.provers(), firstResult.lemmas(), javaText, usedNames),
+                new InductiveProof(firstResult.provers(), firstResult.lemmas(), usedNames),
                 firstResult.search(),
                 List.of(),
                 false);
@@ -287,7 +280,6 @@ public final class InvariantInferrer {
                     new InductiveProof(
                             provers,
                             ProofClosure.followProofs(provers, pruning.keptLemmas()).neededLemmas(),
-                            javaText,
                             usedNames);
             publishOutcome(proof, search, List.of(), isMinimal);
             progressListener.accept("exploring bounds that were not learned from");

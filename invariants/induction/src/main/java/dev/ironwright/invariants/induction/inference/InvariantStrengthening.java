@@ -1,7 +1,7 @@
 package dev.ironwright.invariants.induction.inference;
 
 import dev.ironwright.invariants.induction.domain.StateSpace;
-import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.BoundedLemma;
 import dev.ironwright.invariants.induction.lemma.LemmaFinder;
 import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.sample.StateSample;
@@ -24,13 +24,13 @@ final class InvariantStrengthening {
 
     private final LemmaFinder lemmaFinder;
     private final Consumer<String> progressListener;
-    private final Set<Lemma> lemmas = new LinkedHashSet<>();
+    private final Set<BoundedLemma> lemmas = new LinkedHashSet<>();
     private final List<LemmaWithdrawal> withdrawals = new ArrayList<>();
     private int triedLemmaCount;
 
     /// Lemmas that were withdrawn because no lemma excludes the first state of a step.
     private record LemmaWithdrawal(
-            List<Lemma> lemmas, ProofClosure.UnprovedGoal cause, StateSpace space) {}
+            List<BoundedLemma> lemmas, ProofClosure.UnprovedGoal cause, StateSpace space) {}
 
     InvariantStrengthening(LemmaFinder lemmaFinder, Consumer<String> progressListener) {
         this.lemmaFinder = lemmaFinder;
@@ -56,7 +56,7 @@ final class InvariantStrengthening {
     ProofClosure run(List<Prover> provers) {
         while (true) {
             var closure = ProofClosure.followProofs(provers, lemmas);
-            if (lemmas.removeIf(Lemma::hasEvaluationError)) {
+            if (lemmas.removeIf(BoundedLemma::hasEvaluationError)) {
                 continue;
             }
             progressListener.accept(

@@ -6,7 +6,7 @@ import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.induction.domain.FieldDomain;
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
-import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.BoundedLemma;
 import dev.ironwright.invariants.induction.sample.StateSample;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
 import dev.ironwright.protocols.model.Instance;
@@ -42,7 +42,7 @@ final class LemmaGeneralizer {
     record InductiveLemmas(
             InvariantStrengthening search,
             List<Prover> provers,
-            Set<Lemma> lemmas,
+            Set<BoundedLemma> lemmas,
             Optional<Instance> refutedInstance) {}
 
     /// @param samples the states of the larger instances

@@ -2,7 +2,7 @@ package dev.ironwright.invariants.induction.inference;
 
 import com.google.common.collect.Iterables;
 
-import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.BoundedLemma;
 
 import org.chocosolver.solver.Model;
 import org.chocosolver.solver.variables.BoolVar;
@@ -23,23 +23,23 @@ import java.util.Set;
 final class LemmaPruning {
     private static final int MAX_ROUNDS = 15;
     private static final int MAX_SOLVER_FAILURES = 2_000;
-    private static final int BASE_LEMMA_WEIGHT = 400;
+    private static final int BASE_LEMMA_WEIGHT = 100;
 
     private final List<Prover> provers;
-    private final List<Lemma> candidateLemmas;
+    private final List<BoundedLemma> candidateLemmas;
     private final List<LemmaRequirement> requirements = new ArrayList<>();
-    private Set<Lemma> keptLemmas;
+    private Set<BoundedLemma> keptLemmas;
 
     /// Preserving the goal requires one of these lemmas.
-    private record LemmaRequirement(ProofGoal goal, List<Lemma> alternativeLemmas) {}
+    private record LemmaRequirement(ProofGoal goal, List<BoundedLemma> alternativeLemmas) {}
 
-    LemmaPruning(List<Prover> provers, Set<Lemma> inductiveLemmas) {
+    LemmaPruning(List<Prover> provers, Set<BoundedLemma> inductiveLemmas) {
         this.provers = provers;
         candidateLemmas = List.copyOf(inductiveLemmas);
         keptLemmas = inductiveLemmas;
     }
 
-    Set<Lemma> keptLemmas() {
+    Set<BoundedLemma> keptLemmas() {
         return keptLemmas;
     }
 
@@ -94,7 +94,7 @@ final class LemmaPruning {
         requirements.add(new LemmaRequirement(unprovedGoal.goal(), excludingLemmas.toList()));
     }
 
-    private boolean isInductive(Set<Lemma> lemmas) {
+    private boolean isInductive(Set<BoundedLemma> lemmas) {
         int initialRequirementCount = requirements.size();
         for (var prover : provers) {
             for (var goal :
@@ -112,11 +112,11 @@ final class LemmaPruning {
         return true;
     }
 
-    private static int weight(Lemma lemma) {
+    private static int weight(BoundedLemma lemma) {
         return BASE_LEMMA_WEIGHT + lemma.cost();
     }
 
-    private Optional<Set<Lemma>> findCheaperSubset() {
+    private Optional<Set<BoundedLemma>> findCheaperSubset() {
         int maxWeight = keptLemmas.stream().mapToInt(LemmaPruning::weight).sum() - 1;
         if (maxWeight < 0) {
             return Optional.empty();
@@ -143,7 +143,7 @@ final class LemmaPruning {
         chocoModel.setObjective(Model.MINIMIZE, totalWeight);
         var solver = chocoModel.getSolver();
         solver.limitFail(MAX_SOLVER_FAILURES);
-        Optional<Set<Lemma>> bestSubset = Optional.empty();
+        Optional<Set<BoundedLemma>> bestSubset = Optional.empty();
         while (solver.solve()) {
             var subset = new LinkedHashSet<>(candidateLemmas);
             subset.removeIf(lemma -> isChosen[candidateLemmas.indexOf(lemma)].getValue() == 0);

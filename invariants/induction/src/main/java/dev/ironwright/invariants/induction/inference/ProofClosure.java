@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.induction.inference;
 
-import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.BoundedLemma;
 import dev.ironwright.invariants.induction.moves.FactStep;
 
 import java.util.ArrayDeque;
@@ -13,15 +13,15 @@ import java.util.Set;
 ///
 /// @param neededLemmas the lemmas reached
 /// @param unprovedGoal the first goal reached that has no proof
-record ProofClosure(Set<Lemma> neededLemmas, Optional<UnprovedGoal> unprovedGoal) {
+record ProofClosure(Set<BoundedLemma> neededLemmas, Optional<UnprovedGoal> unprovedGoal) {
 
     /// A goal, and a step that breaks it in one instance.
     record UnprovedGoal(Prover prover, ProofGoal goal, FactStep step) {}
 
     /// Collects the lemmas that the properties need. Type correctness is checked last,
     /// because it may need every other lemma.
-    static ProofClosure followProofs(List<Prover> provers, Set<Lemma> lemmas) {
-        var neededLemmas = new LinkedHashSet<Lemma>();
+    static ProofClosure followProofs(List<Prover> provers, Set<BoundedLemma> lemmas) {
+        var neededLemmas = new LinkedHashSet<BoundedLemma>();
         var rootGoals = provers.getFirst().rootGoals();
         var pendingGoals = new ArrayDeque<>(rootGoals.subList(0, rootGoals.size() - 1));
         for (boolean typesChecked = false; !pendingGoals.isEmpty() || !typesChecked; ) {

@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.induction.inference;
 
-import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.BoundedLemma;
 
 /// A part of the invariant that every step must preserve.
 sealed interface ProofGoal {
@@ -12,5 +12,5 @@ sealed interface ProofGoal {
     record TypeCorrectness() implements ProofGoal {}
 
     /// A lemma that was found for another goal.
-    record HelperLemma(Lemma lemma) implements ProofGoal {}
+    record HelperLemma(BoundedLemma lemma) implements ProofGoal {}
 }

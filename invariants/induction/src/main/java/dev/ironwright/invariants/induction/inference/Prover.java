@@ -5,7 +5,7 @@ import dev.ironwright.invariants.induction.counterexample.CounterexampleReplayer
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.induction.domain.ObservedValues;
 import dev.ironwright.invariants.induction.formula.Formula;
-import dev.ironwright.invariants.induction.lemma.Lemma;
+import dev.ironwright.invariants.induction.lemma.BoundedLemma;
 import dev.ironwright.invariants.induction.moves.DomainViolation;
 import dev.ironwright.invariants.induction.moves.FactStep;
 import dev.ironwright.invariants.induction.solver.InductionProblem;
@@ -31,7 +31,7 @@ final class Prover {
     private final ObservedValues observedValues;
     private final InductionLimits limits;
     private final List<String> propertyNames;
-    private final Map<ProofGoal, List<Set<Lemma>>> proofsByGoal = new HashMap<>();
+    private final Map<ProofGoal, List<Set<BoundedLemma>>> proofsByGoal = new HashMap<>();
     private InductionProblem problem;
     private int wideningCount;
 
@@ -77,7 +77,7 @@ final class Prover {
         };
     }
 
-    SolverQuery inductionQuery(ProofGoal goal, Collection<Lemma> lemmas) {
+    SolverQuery inductionQuery(ProofGoal goal, Collection<BoundedLemma> lemmas) {
         var excludedFormulas = new ArrayList<>(problem.constraintViolations());
         propertyNames.forEach(
                 name -> excludedFormulas.add(violationFormula(new ProofGoal.Property(name))));
@@ -91,21 +91,23 @@ final class Prover {
     }
 
     /// Returns the lemmas of a known proof that uses only the given ones.
-    Optional<Set<Lemma>> cachedProof(ProofGoal goal, Set<Lemma> lemmas) {
+    Optional<Set<BoundedLemma>> cachedProof(ProofGoal goal, Set<BoundedLemma> lemmas) {
         return proofsByGoal.getOrDefault(goal, List.of()).reversed().stream()
                 .filter(lemmas::containsAll)
                 .findFirst();
     }
 
     /// Returns a simplified step that breaks a goal although the properties and lemmas hold before.
-    Optional<FactStep> findCounterexample(ProofGoal goal, Set<Lemma> lemmas) {
+    Optional<FactStep> findCounterexample(ProofGoal goal, Set<BoundedLemma> lemmas) {
         if (cachedProof(goal, lemmas).isPresent()) {
             return Optional.empty();
         }
         var query =
                 inductionQuery(
                         goal,
-                        lemmas.stream().sorted(Comparator.comparingInt(Lemma::cost)).toList());
+                        lemmas.stream()
+                                .sorted(Comparator.comparingInt(BoundedLemma::cost))
+                                .toList());
         return switch (problem.solver().solve(query)) {
             case SolverResult.Satisfiable(var step) ->
                     Optional.of(problem.solver().simplifySolution(query, step));
@@ -131,7 +133,7 @@ final class Prover {
     /// Enlarges the derived domains by the values that steps produce.
     ///
     /// @return false if there are none, or if the domains would become too large
-    boolean widenDomains(Set<Lemma> lemmas) {
+    boolean widenDomains(Set<BoundedLemma> lemmas) {
         wideningCount++;
         if (!problem.widenDomains(
                 inductionQuery(new ProofGoal.TypeCorrectness(), lemmas).excludedFormulas())) {

@@ -80,11 +80,16 @@ final class Comparisons {
         if (!term.isNumber()) {
             return term.isOrdered();
         }
-        return term.kind().isCounter()
+        return vocabulary.allowsAnyJava()
+                || term.kind().isCounter()
                 || term.is(Operation.SIZE)
                 || hints.orderedFields().stream()
-                        .flatMap(name -> { var kind = vocabulary.kinds().ofMember(name.replace(".length", ""));
- return name.endsWith(".length") ? Stream.of(kind.key()) : Stream.of(kind, kind.element()); })
+                        .flatMap(name -> {
+                            var kind = vocabulary.kinds().ofMember(name.replace(".length", ""));
+                            return name.endsWith(".length")
+                                    ? Stream.of(kind.key())
+                                    : Stream.of(kind, kind.element());
+                        })
                         .anyMatch(term.kind()::isSameAs);
     }
 
@@ -105,8 +110,14 @@ final class Comparisons {
         } else if (type == Optional.class) {
             addBoth(Atom.of(Operation.IS_PRESENT, term), 0, 2);
         } else if (type.isEnum()) {
-            int cost = vocabulary.isParameterType(type) && !hints.thresholds().values().stream().allMatch(List::isEmpty) ? 14 : 0;
- List.of(type.getEnumConstants()).forEach(it -> addBoth(Atom.equal(term, vocabulary.constant(it)), cost + 1, cost));
+            int cost =
+                    vocabulary.isParameterType(type)
+                                    && !hints.thresholds().values().stream().allMatch(List::isEmpty)
+                            ? 14
+                            : 0;
+            List.of(type.getEnumConstants())
+                    .forEach(it ->
+                            addBoth(Atom.equal(term, vocabulary.constant(it)), cost + 1, cost));
         } else if (type == String.class) {
             term.observations().values().stream()
                     .limit(MAX_STRING_CONSTANTS)
@@ -203,7 +214,7 @@ final class Comparisons {
                 add(Atom.equal(Vocabulary.sizeOf(a), b).opposite(), LAST_RESORT);
             } else if (a.isNumber() && (a.kind().isCounter() || a.is(Operation.SIZE))) {
                 add(Atom.equal(a, b).opposite(), LAST_RESORT);
- addBoth(Atom.less(a, b), LAST_RESORT, LAST_RESORT);
+                addBoth(Atom.less(a, b), LAST_RESORT, LAST_RESORT);
             }
         }
     }
@@ -216,7 +227,7 @@ final class Comparisons {
                                 || a.isEnvelopeField() && a.fieldName().equals("state"));
         boolean comparesTests =
                 type == boolean.class && (a.is(Operation.CALL) || b.is(Operation.CALL));
-if (!a.isComparableWith(b) || type == Optional.class || isTrivial || comparesTests) {
+        if (!a.isComparableWith(b) || type == Optional.class || isTrivial || comparesTests) {
             return;
         }
         if (a.isHost()) {
@@ -246,7 +257,7 @@ if (!a.isComparableWith(b) || type == Optional.class || isTrivial || comparesTes
             add(Atom.less(successorOf(a), b), UNLIKELY);
         } else if (hasRole(a, hints.orderedRoles())) {
             int cost = hints.moduli().isEmpty() ? 2 : UNLIKELY;
- addBoth(Atom.less(vocabulary.indexOf(a), vocabulary.indexOf(b)), cost + 1, cost);
+            addBoth(Atom.less(vocabulary.indexOf(a), vocabulary.indexOf(b)), cost + 1, cost);
         } else if (a.isList()) {
             addBoth(Atom.of(Operation.IS_PREFIX, a, b), 6, -1);
         } else if (a.isSet()) {

@@ -46,7 +46,8 @@ public final class Expression {
     /// The slot of a variable and then the positions of parts, if the term only selects.
     private final int[] selectors;
 
-    /// @param detail a [Variable], a constant's [Datum], a [Field], a class or a [HelperMethod]
+    /// @param detail a [Variable], a constant's [Datum], a [Field], a class, a [HelperMethod],
+    ///     a [Sort] or a [ValueDomain]
     Expression(
             Operation operation,
             Object detail,
@@ -85,6 +86,20 @@ public final class Expression {
     public Expression apply(Operation arithmetic, Expression other) {
         var type = other.rawType == long.class ? long.class : rawType;
         return new Expression(arithmetic, "", new Meaning(type, kind()), List.of(), this, other);
+    }
+
+    /// Returns this operation on the first slots of a tuple, instead of on its operands.
+    public Expression onSlots(Sort sort) {
+        var variables = new Expression[operands.length];
+        Arrays.setAll(
+                variables,
+                i ->
+                        new Expression(
+                                Operation.VARIABLE,
+                                new Variable(i, sort),
+                                operands[i].meaning,
+                                List.of()));
+        return new Expression(operation, detail, meaning, List.of(), variables);
     }
 
     public Operation operation() {
@@ -153,7 +168,10 @@ public final class Expression {
     }
 
     public boolean isNumber() {
-        return rawType == int.class || rawType == long.class;
+        return rawType == int.class
+                || rawType == long.class
+                || rawType == short.class
+                || rawType == byte.class;
     }
 
     boolean isHost() {
@@ -212,7 +230,12 @@ public final class Expression {
 
     private @Nullable Datum compute(Datum[] tuple, State state) {
         if (operands.length == 0) {
-            return detail instanceof Datum constant ? constant : state.bounds();
+            return switch (operation) {
+                case CONSTANT -> (Datum) detail;
+                case ROLE_SIZE -> state.table.number(state.membersOf((Sort) detail).length);
+                case DOMAIN -> ((ValueDomain) detail).values().apply(state.bounds());
+                default -> state.bounds();
+            };
         }
         if (detail instanceof HelperMethod method) {
             var values = new ArrayList<Datum>(operands.length);
@@ -232,12 +255,13 @@ public final class Expression {
         }
         return switch (operation) {
             case FIELD -> x.parts[((Field) detail).index];
-            case CONTENT -> x.parts.length == 0 ? null : x.parts[0];
+            case LAST -> x.parts.length == 0 ? null : x.parts[x.parts.length - 1];
+            case CONTENT, FIRST -> x.parts.length == 0 ? null : x.parts[0];
             case CAST -> ((Class<?>) detail).isInstance(x.object()) ? x : null;
             case SIZE -> state.table.number(x.keys.length);
             case LOOKUP, LOOKUP_OR_DEFAULT -> {
                 int position = x.positionOf(y);
-                var absent = operands.length > 2 ? (Datum) operands[2].detail : null;
+                var absent = operands.length > 2 ? operands[2].valueIn(tuple, state) : null;
                 yield position < 0 ? absent : x.parts[position];
             }
             case HOST_INDEX -> state.table.number(x.number);
@@ -272,6 +296,8 @@ public final class Expression {
                                     ? x.number < y.number
                                     : ((Comparable<Object>) x.object()).compareTo(y.object()) < 0;
                     case CONTAINS -> x.positionOf(y) >= 0;
+                    case IN_LIST -> Arrays.asList(x.parts).contains(y);
+                    case OVERLAPS -> !Collections.disjoint(x.keys(), y.keys());
                     case INCLUDES -> Arrays.asList(x.keys).containsAll(Arrays.asList(y.keys));
                     case IS_PREFIX ->
                             x.equals(y) || Arrays.mismatch(x.parts, y.parts) == x.parts.length;

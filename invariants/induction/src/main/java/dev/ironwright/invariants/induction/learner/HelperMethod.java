@@ -2,12 +2,16 @@ package dev.ironwright.invariants.induction.learner;
 
 import com.google.common.primitives.Primitives;
 
+import dev.ironwright.invariants.induction.budget.HangGuard;
+import dev.ironwright.protocols.model.Mistake;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// A method of the model that lemmas may call, with its results so far.
@@ -36,10 +40,19 @@ public final class HelperMethod {
 
     /// @param operands the receiver and the arguments
     @Nullable Datum call(List<Datum> operands, DatumTable table) {
-        return results.computeIfAbsent(operands, _ -> invoke(operands).map(table::of)).orElse(null);
+        return results.computeIfAbsent(
+                        operands,
+                        _ ->
+                                HangGuard.invokeModelCode(
+                                        () ->
+                                                Mistake.Site.of(
+                                                        method.getDeclaringClass(),
+                                                        method.getName()),
+                                        () -> invoke(operands, table)))
+                .orElse(null);
     }
 
-    private Optional<Object> invoke(List<Datum> operands) {
+    private Optional<Datum> invoke(List<Datum> operands, DatumTable table) {
         var arguments = new Object[operands.size() - 1];
         for (int i = 0; i < arguments.length; i++) {
             var operand = operands.get(i + 1);
@@ -47,8 +60,11 @@ public final class HelperMethod {
             arguments[i] = isInt ? (Object) (int) operand.number : operand.object();
         }
         try {
-            return Optional.ofNullable(method.invoke(operands.getFirst().object(), arguments));
-        } catch (ReflectiveOperationException | IllegalArgumentException _) {
+            return Optional.of(
+                    table.of(
+                            Objects.requireNonNull(
+                                    method.invoke(operands.getFirst().object(), arguments))));
+        } catch (ReflectiveOperationException | RuntimeException _) {
             reject();
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.induction.learner;
 
 import dev.ironwright.invariants.induction.learner.Condition.Atom;
 import dev.ironwright.invariants.induction.learner.Condition.Not;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
@@ -89,6 +90,30 @@ record Implication(List<Variable> variables, List<Condition> premises, Condition
                                                 && atom.right().is(Operation.CONSTANT)
                                                 && atom.left().equals(atoms.getFirst().left()));
         return matches ? atoms : List.of();
+    }
+
+    /// Returns true if the lemma is trivial where the two variables with a noun are the same.
+    boolean isTrivialForSame(String noun) {
+        int pair =
+                variables.stream()
+                        .filter(it -> nounOf(it).equals(noun))
+                        .mapToInt(it -> 1 << it.slot())
+                        .sum();
+        return Integer.bitCount(pair) == 2
+                && Values.append(premises, conclusion.negated()).stream()
+                        .anyMatch(it ->
+                                it instanceof Atom atom
+                                        && atom.slots() == pair
+                                        && isIrreflexive(atom));
+    }
+
+    private static boolean isIrreflexive(Atom atom) {
+        boolean comparesAlike =
+                sharedField(Atom.equal(atom.left(), atom.right())).isPresent()
+                        || atom.left().is(Operation.VARIABLE)
+                                && atom.right().is(Operation.VARIABLE);
+        return comparesAlike
+                && atom.predicate().is(atom.truth() ? Operation.LESS : Operation.EQUALS);
     }
 
     /// Returns the premise that the only two hosts of a lemma differ.
@@ -195,8 +220,16 @@ record Implication(List<Variable> variables, List<Condition> premises, Condition
     static String nounOf(Variable variable) {
         return variable.collection()
                 .map(it -> {
+                    if (it.detail() instanceof ValueDomain domain) {
+                        return LemmaName.capitalized(domain.variableName());
+                    }
                     if (!it.observations().keys().roles().isEmpty()) {
                         return "Host";
+                    }
+                    if (it.isSet()
+                            && Vocabulary.meaningOfParts(it).type() instanceof Class<?> type
+                            && !type.getName().startsWith("java.")) {
+                        return type == HostId.class ? "Host" : type.getSimpleName();
                     }
                     return it.isList() ? "Index" : it.isMap() ? "Key" : "Element";
                 })

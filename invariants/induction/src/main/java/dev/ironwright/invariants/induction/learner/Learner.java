@@ -54,21 +54,41 @@ public final class Learner {
     private final Vocabulary vocabulary;
     private final ModelHints hints;
     private final Evidence evidence;
+    private final Optional<BoundedForms> boundedForms;
     private final List<Signature> signatures;
     private final Consumer<State> onLateRefutation;
     private final IdentityHashMap<Signature, LemmaFamily> families = new IdentityHashMap<>();
     private final Map<Lemma, Candidate> candidates = new HashMap<>();
     private final List<State> rareStates = new ArrayList<>();
 
-    /// Creates a learner.
+    /// Creates a learner of lemmas that the prover can translate.
     ///
     /// @param onLateRefutation receives a rare sample, near which further samples are worthwhile
     public Learner(Vocabulary vocabulary, ModelHints hints, Consumer<State> onLateRefutation) {
+        this(vocabulary, hints, Optional.empty(), onLateRefutation);
+    }
+
+    private Learner(
+            Vocabulary vocabulary,
+            ModelHints hints,
+            Optional<BoundedForms> boundedForms,
+            Consumer<State> onLateRefutation) {
+        this.boundedForms = boundedForms;
         this.vocabulary = vocabulary;
         this.hints = hints;
         this.onLateRefutation = onLateRefutation;
         evidence = new Evidence(vocabulary, hints);
-        signatures = Signature.allOf(vocabulary, hints);
+        var usual = Signature.allOf(vocabulary, hints);
+        signatures = boundedForms.map(it -> it.signatures(usual)).orElse(usual);
+    }
+
+    /// Creates a learner for bounded induction.
+    public static Learner of(BoundedLanguage language, Vocabulary vocabulary, ModelHints hints) {
+        return new Learner(
+                vocabulary,
+                hints,
+                Optional.of(new BoundedForms(language, vocabulary, hints)),
+                _ -> {});
     }
 
     /// Requires all further lemmas to hold in a state.
@@ -82,19 +102,30 @@ public final class Learner {
     }
 
     /// Returns a lemma that a state violates. It has been tested in only some of the samples.
-    public Optional<Lemma> exclude(State state) { return search(state, true); }
+    public Optional<Lemma> exclude(State state) {
+        return exclude(state, Integer.MAX_VALUE);
+    }
+
+    /// Returns a lemma that a state violates, and that costs less than a limit.
+    public Optional<Lemma> exclude(State state, int costLimit) {
+        return search(state, true, costLimit);
+    }
 
     /// Like [#exclude], but returns no lemma that [can form a chain][Lemma#canFormChain].
-    public Optional<Lemma> excludeDirectly(State state) { return search(state, false); }
+    public Optional<Lemma> excludeDirectly(State state) {
+        return search(state, false, Integer.MAX_VALUE);
+    }
 
     /// Returns true if hosts stop voting for some packets once they have passed their ballots.
-    public boolean hasBallots() { return evidence.hasBallots(); }
+    public boolean hasBallots() {
+        return evidence.hasBallots();
+    }
 
-    private Optional<Lemma> search(State state, boolean allowsChains) {
+    private Optional<Lemma> search(State state, boolean allowsChains, int costLimit) {
         var truths = new HashMap<LemmaFamily, Set<BitSet>>();
         Optional<Lemma> best = Optional.empty();
         for (int level = 0; level < COST_LEVELS.size() && best.isEmpty(); level++) {
-            int limit = COST_LEVELS.get(level);
+            int limit = Math.min(costLimit, COST_LEVELS.get(level));
             for (var signature : signatures) {
                 if (signature.cost() + Literal.BASE_COST >= limit
                         || signature.variables().stream()
@@ -103,8 +134,12 @@ public final class Learner {
                 }
                 var family =
                         families.computeIfAbsent(
-                                signature, it -> new LemmaFamily(it, literalsOf(it)));
-                for (var truth : truths.computeIfAbsent(family, it -> it.truthsIn(state, allowsChains))) {
+                                signature,
+                                it ->
+                                        new LemmaFamily(
+                                                it, literalsOf(it), boundedForms.isPresent()));
+                for (var truth :
+                        truths.computeIfAbsent(family, it -> it.truthsIn(state, allowsChains))) {
                     var lemma = family.exclude(truth, limit, it -> isPlausible(it, family));
                     if (lemma.isPresent()) {
                         best = lemma;
@@ -122,8 +157,13 @@ public final class Learner {
                 Values.filter(
                         vocabulary.termsOf(signature.variables()), it -> !joined.contains(it));
         var literals = new ArrayList<>(Comparisons.of(terms, vocabulary, hints));
+        if (boundedForms.isPresent()) {
+            return boundedForms.get().literals(signature, terms, literals, evidence);
+        }
         literals.addAll(evidence.literalsOf(signature));
- return evidence.hasBallots() ? new Anchoring(vocabulary, hints).applyTo(literals, signature) : literals;
+        return evidence.hasBallots()
+                ? new Anchoring(vocabulary, hints).applyTo(literals, signature)
+                : literals;
     }
 
     private Candidate candidateOf(Lemma lemma) {

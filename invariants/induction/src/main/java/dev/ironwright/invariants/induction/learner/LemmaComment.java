@@ -35,18 +35,26 @@ final class LemmaComment {
     }
 
     private String implication() {
-        var premises = premises();
         if (lemma.conclusion().split(false).isEmpty()) {
-            return premises.size() == 1 && lemma.variables().size() == 1
-                    ? "No %s is in the network.".formatted(nounOf(lemma.variables().getFirst()))
-                    : "It never happens that " + String.join(" and ", premises) + ".";
+            return exclusion();
         }
+        var premises = premises();
         var conclusion = conclusion();
         if (!premises.isEmpty()) {
             return "If " + String.join(" and ", premises) + ", then " + conclusion + ".";
         }
         boolean startsWithWord = conclusion.matches("[a-z]+ .*");
         return (startsWithWord ? LemmaName.capitalized(conclusion) : "Always, " + conclusion) + ".";
+    }
+
+    private String exclusion() {
+        if (!lemma.variables().stream().allMatch(it -> it.isComponent() && it.sort().isPacket())) {
+            return "It never happens that " + String.join(" and ", premises()) + ".";
+        }
+        var packets = Values.map(lemma.variables(), LemmaComment::nounOf);
+        return packets.size() == 1
+                ? "No %s is in the network.".formatted(packets.getFirst())
+                : String.join(" and ", packets) + " packets are never in the network together.";
     }
 
     private String uniqueness() {
@@ -147,7 +155,9 @@ final class LemmaComment {
         if (ordinal.isEmpty()) {
             return quantifier.equals("a") ? withArticle(noun) : quantifier + " " + noun;
         }
-        remark = " The %s%s need not be a different one.".formatted(ordinal, noun);
+        if (!lemma.isTrivialForSame(Implication.nounOf(variable))) {
+            remark = " The %s%s need not be a different one.".formatted(ordinal, noun);
+        }
         return (quantifier.equals("every") ? "any" : quantifier) + " " + ordinal + noun;
     }
 
@@ -188,6 +198,16 @@ final class LemmaComment {
     private String comparison(Atom original) {
         var atom = Implication.simplified(original);
         var predicate = atom.predicate();
+        if (predicate.is(Operation.LESS)
+                && atom.right().is(Operation.TIMES)
+                && atom.right().operand(0).detail() instanceof Datum factor
+                && factor.number() == 2) {
+            return "%s is %s half of %s"
+                    .formatted(
+                            term(atom.right().operand(1)),
+                            atom.truth() ? "more than" : "at most",
+                            factor(atom.left()));
+        }
         var template = predicate.operation().english;
         if (predicate.is(Operation.IS_TRUE) && atom.left().is(Operation.FIELD)) {
             template = "{0} flag is [|not ]set";
@@ -359,6 +379,8 @@ final class LemmaComment {
     private String detailOf(Expression term) {
         return switch (term.detail()) {
             case Variable variable -> mention(variable);
+            case Sort role -> role.type().getSimpleName();
+            case ValueDomain domain -> domain.name();
             case Class<?> type -> type.getSimpleName();
             case HelperMethod helper ->
                     term.operands().stream()

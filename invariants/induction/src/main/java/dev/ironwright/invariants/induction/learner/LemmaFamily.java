@@ -26,21 +26,32 @@ final class LemmaFamily {
     private final ViolationFinder tuples;
     private final List<long[]> admitted = new ArrayList<>();
     private final BitSet chainLinks = new BitSet();
- private final BitSet unusable = new BitSet();
+    private final BitSet unusable = new BitSet();
 
     /// No lemma below this cost excludes a tuple with this truth vector.
     private final Map<BitSet, Integer> leastCosts = new HashMap<>();
 
-    LemmaFamily(Signature signature, List<Literal> literals) {
+    /// @param combinesEvidence whether a lemma may have several literals with evidence
+    LemmaFamily(Signature signature, List<Literal> literals, boolean combinesEvidence) {
         this.signature = signature;
         var sorted = literals.stream().sorted(Comparator.comparingInt(Literal::cost)).toList();
         conditions = sorted.stream().map(Literal::condition).toArray(Condition[]::new);
         costs = sorted.stream().mapToInt(Literal::cost).toArray();
         for (int i = 0; i < costs.length; i++) {
             local.set(i, conditions[i].isLocal());
- chainLinks.set(i, (!local.get(i) || conditions[i] instanceof Condition.Atom atom && atom.predicate().is(Operation.CONTAINS)) && new Lemma(signature.variables(), List.of(conditions[i]), 0).canFormChain());
+            chainLinks.set(
+                    i,
+                    (!local.get(i)
+                                    || conditions[i] instanceof Condition.Atom atom
+                                            && atom.predicate().is(Operation.CONTAINS))
+                            && new Lemma(signature.variables(), List.of(conditions[i]), 0)
+                                    .canFormChain());
         }
-        solver = new HittingSet(costs, wordsOf(local));
+        var combinable = wordsOf(local);
+        if (combinesEvidence) {
+            Arrays.fill(combinable, -1L);
+        }
+        solver = new HittingSet(costs, combinable);
         tuples = new ViolationFinder(signature.variables(), List.copyOf(signature.joins()));
     }
 
@@ -81,8 +92,10 @@ final class LemmaFamily {
                 true,
                 tuple -> {
                     var truth = BitSet.valueOf(truthOf(tuple, state));
- if (!allowsChains) { truth.andNot(chainLinks); }
- truths.add(truth);
+                    if (!allowsChains) {
+                        truth.andNot(chainLinks);
+                    }
+                    truths.add(truth);
                     return false;
                 });
         return truths;
@@ -130,10 +143,12 @@ final class LemmaFamily {
 
     private Lemma lemmaOf(BitSet chosen) {
         var selected = new LinkedHashSet<Condition>(signature.joins());
- chosen.stream().forEach(i -> selected.addAll(conditions[i].split(true)));
- var localFirst = selected.stream().sorted(Comparator.comparing(it -> !it.isLocal())).toList();
+        chosen.stream().forEach(i -> selected.addAll(conditions[i].split(true)));
+        var localFirst =
+                selected.stream().sorted(Comparator.comparing(it -> !it.isLocal())).toList();
         return new Lemma(
-                signature.variables(), localFirst,
+                signature.variables(),
+                localFirst,
                 signature.cost() + chosen.stream().map(i -> costs[i]).sum());
     }
 }

@@ -7,6 +7,7 @@ import dev.ironwright.invariants.induction.learner.Condition.Not;
 import dev.ironwright.invariants.induction.learner.Condition.Quorum;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.In;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
@@ -63,8 +64,9 @@ public final class LemmaSource {
 
     /// Returns the declaration, with its comment and these annotations.
     public String record(String name, List<String> annotations) {
-        Values.filter(lemma.variables(), Variable::isComponent).forEach(this::declare);
-        var elements = Values.filter(lemma.variables(), it -> !it.isComponent());
+        var elements =
+                Values.filter(lemma.variables(), it -> !it.isComponent() && it.domain().isEmpty());
+        Values.filter(lemma.variables(), it -> !elements.contains(it)).forEach(this::declare);
         var violation =
                 Condition.exists(
                         elements,
@@ -109,7 +111,16 @@ public final class LemmaSource {
                 sort.kind() == Sort.Kind.VARIABLES
                         ? formatter.typeName(sort.type())
                         : generic(sort.isHost() ? At.class : Packet.class, sort);
-        components.add(type + " " + nameOf(variable));
+        components.add(
+                variable.domain().map(this::annotatedType).orElse(type) + " " + nameOf(variable));
+    }
+
+    private String annotatedType(ValueDomain domain) {
+        return "@%s(\"%s\") %s"
+                .formatted(
+                        formatter.apiTypeName(In.class),
+                        domain.name(),
+                        formatter.typeName(domain.type()));
     }
 
     /// Declares the component with all hosts or packets of a sort, and returns its name.
@@ -125,13 +136,9 @@ public final class LemmaSource {
         return formatter.apiTypeName(container) + "<" + formatter.typeName(sort.type()) + ">";
     }
 
-    private static boolean isGlobal(Variable variable) {
-        return variable.isComponent() && variable.sort().kind() == Sort.Kind.VARIABLES;
-    }
-
     private String nameOf(Variable variable) {
         return nameOf(
-                isGlobal(variable) ? variable.sort() : variable,
+                variable.isGlobal() ? variable.sort() : variable,
                 variable.slot() == Variable.MEMBER ? "Member" : Implication.nounOf(variable));
     }
 
@@ -180,7 +187,7 @@ public final class LemmaSource {
                         ? line
                         : String.join("\n" + " ".repeat(indent) + operator, parts);
             }
-            case Exists(var variable, var body) when isGlobal(variable) -> {
+            case Exists(var variable, var body) when variable.isGlobal() -> {
                 declare(variable);
                 yield "(" + code(body, truth, indent) + ")";
             }
@@ -263,6 +270,7 @@ public final class LemmaSource {
     private String detailOf(Expression term) {
         return switch (term.detail()) {
             case Variable variable -> nameOf(variable);
+            case Sort role -> declareAll(role);
             case Class<?> type -> formatter.typeName(type);
             case Datum datum ->
                     term.rawType() == long.class

@@ -18,6 +18,12 @@ public enum Operation {
     SIZE("{0}.size()", "{0} size", "{0}Size"),
     LOOKUP("{0}.get({1})", "{0} entry at {1}", "{0}At{1}"),
     LOOKUP_OR_DEFAULT("{0}.getOrDefault({1}, {2})", "{0} entry at {1} ({2} if absent)", "{0}At{1}"),
+    FIRST("{0}.getFirst()", "the head of {0}", "{0}Head"),
+    LAST("{0}.getLast()", "the last entry of {0}", "{0}Last"),
+    /// The number of hosts of a [Sort].
+    ROLE_SIZE("{}.size()", "the number of {} hosts", "HostCount"),
+    /// The set of the values of a [ValueDomain].
+    DOMAIN("{}", "bounds.{}", ""),
     HOST_INDEX("{0}.index()", "the index of {0}", "{0}Index"),
     /// A call of a helper method. The first operand is the receiver, which a static one ignores.
     CALL("{}", "{}", "{}"),
@@ -33,6 +39,10 @@ public enum Operation {
     EQUALS("[|!]{0}.equals({1})", "{0} is [|not ]{1}", "{0}Is[|Not]{1}"),
     LESS("{0} [<|>=] {1}", "{0} is [below|at least] {1}", "{0}[Below|AtLeast]{1}"),
     CONTAINS("[|!]{0}.contains({1})", "{1} is [|not ]in {0}", "{1}[|Not]In{0}"),
+    IN_LIST("[|!]{0}.contains({1})", "{1} is [|not ]in {0}", "{1}[|Not]In{0}"),
+    OVERLAPS(
+            "[!|]java.util.Collections.disjoint({0}, {1})",
+            "{0} [overlaps|is disjoint from] {1}", "{0}[Overlaps|DisjointFrom]{1}"),
     INCLUDES("[|!]{0}.containsAll({1})", "{1} is [|not ]a subset of {0}", "{1}[|Not]Within{0}"),
     IS_PREFIX(
             "[|!]({0}.size() <= {1}.size() && {1}.subList(0, {0}.size()).equals({0}))",

@@ -28,6 +28,17 @@ public record Variable(int slot, Sort sort, Optional<Expression> collection) {
         return collection.isEmpty();
     }
 
+    /// Returns true for the shared or ghost variables, or the environment.
+    boolean isGlobal() {
+        return isComponent() && sort.kind() == Sort.Kind.VARIABLES;
+    }
+
+    Optional<ValueDomain> domain() {
+        return collection
+                .filter(it -> it.is(Operation.DOMAIN))
+                .map(it -> (ValueDomain) it.detail());
+    }
+
     Datum[] rangeIn(Datum[] tuple, State state) {
         if (collection.isEmpty()) {
             return state.membersOf(sort);

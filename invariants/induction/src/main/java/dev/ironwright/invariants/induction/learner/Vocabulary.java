@@ -1,6 +1,5 @@
 package dev.ironwright.invariants.induction.learner;
 
-import com.google.common.collect.Lists;
 import com.google.common.primitives.Primitives;
 import com.google.common.reflect.TypeToken;
 
@@ -14,13 +13,9 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.Records;
 
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -28,34 +23,47 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The terms that the types and helper methods of a model suggest.
 public final class Vocabulary {
     private static final int MAX_DEPTH = 6;
-    private static final int MAX_CALLS_PER_METHOD = 16;
-    private static final Set<Class<?>> RESULT_TYPES =
-            Set.of(boolean.class, int.class, long.class, HostId.class);
 
-    private final JavaSourceFormatter formatter;
+    private final boolean allowsAnyJava;
     private final List<Sort> sorts;
     private final List<State> samples;
     private final NumberKinds kinds;
- private final Set<Type> parameterTypes = new HashSet<>();
+    private final Set<Type> parameterTypes = new HashSet<>();
     private final Expression bounds;
     private final Map<Sort, Observations> observations = new HashMap<>();
     private final Map<Variable, List<Expression>> fieldsByVariable = new HashMap<>();
-    private final Map<Class<?>, List<HelperMethod>> helpers = new HashMap<>();
+    private final HelperCalls helpers;
 
-    /// Creates a vocabulary.
+    /// Creates a vocabulary of the terms that the prover can translate.
     ///
     /// @param samples reachable states, each after its predecessor; the list may grow
     public Vocabulary(
             Model model, JavaSourceFormatter formatter, List<Sort> sorts, List<State> samples) {
-        this.formatter = formatter;
+        this(model, formatter, sorts, samples, false);
+    }
+
+    /// Creates a vocabulary.
+    ///
+    /// @param allowsAnyJava whether to add terms that only bounded induction supports
+    public Vocabulary(
+            Model model,
+            JavaSourceFormatter formatter,
+            List<Sort> sorts,
+            List<State> samples,
+            boolean allowsAnyJava) {
+        this.allowsAnyJava = allowsAnyJava;
         this.sorts = sorts;
         this.samples = samples;
         kinds = new NumberKinds(model);
- model.actions().forEach(action -> action.parameters().forEach(it -> parameterTypes.add(it.type())));
+        helpers = new HelperCalls(formatter, kinds, sorts, allowsAnyJava);
+        model.actions()
+                .forEach(
+                        action -> action.parameters().forEach(it -> parameterTypes.add(it.type())));
         bounds =
                 new Expression(
                         Operation.BOUNDS,
@@ -73,15 +81,41 @@ public final class Vocabulary {
     }
 
     /// Returns true for the type of an action's parameter, whose values are usually mere data.
- boolean isParameterType(Class<?> type) { return parameterTypes.contains(type); }
+    boolean isParameterType(Class<?> type) {
+        return parameterTypes.contains(type);
+    }
 
- NumberKinds kinds() {
+    /// Returns true in bounded induction, which has no formulas that show which numbers are data.
+    boolean allowsAnyJava() {
+        return allowsAnyJava;
+    }
+
+    NumberKinds kinds() {
         return kinds;
     }
 
     /// Returns the record of the bounds, and its parts.
     public List<Expression> boundTerms() {
-        return withParts(bounds, 0);
+        var terms = withParts(bounds, 0);
+        return allowsAnyJava
+                ? Values.concat(
+                        terms,
+                        Values.filter(helpers.callsWith(bounds, List.of()), Expression::isNumber))
+                : terms;
+    }
+
+    /// Returns the terms over the bounds with which the model compares a count.
+    public List<Expression> countLimits() {
+        return Values.filter(
+                boundTerms(),
+                it ->
+                        it.isNumber()
+                                && (it.is(Operation.CALL) || it.kind().isSameAs(kinds.count())));
+    }
+
+    public static Expression sizeOfRole(Sort role) {
+        return new Expression(
+                Operation.ROLE_SIZE, role, new Meaning(int.class, new NumberKind()), List.of());
     }
 
     public Expression constant(Object value) {
@@ -148,7 +182,7 @@ public final class Vocabulary {
                 collection.observations().keys());
     }
 
-    private static Meaning meaningOfParts(Expression container) {
+    static Meaning meaningOfParts(Expression container) {
         return new Meaning(
                 typeArguments(container).getLast(),
                 container.kind().element(),
@@ -161,7 +195,7 @@ public final class Vocabulary {
                 : List.of(Object.class);
     }
 
-    private static boolean fits(Expression term, Meaning meaning) {
+    static boolean fits(Expression term, Meaning meaning) {
         var example = new Expression(Operation.CONSTANT, "", meaning, List.of());
         return term.rawType() == example.rawType() && term.isComparableWith(example);
     }
@@ -201,7 +235,7 @@ public final class Vocabulary {
 
     private List<Expression> withParts(Expression term, int depth) {
         var parts = new ArrayList<Expression>();
-        if (term.isRecord()) {
+        if (term.isRecord() || allowsAnyJava && term.rawType().isRecord() && !term.isHost()) {
             for (var component : Records.components(term.rawType())) {
                 var type =
                         TypeToken.of(term.type()).resolveType(component.getGenericType()).getType();
@@ -218,6 +252,7 @@ public final class Vocabulary {
         } else if (term.isList()) {
             parts.add(sizeOf(term));
         }
+        parts.removeIf(it -> allowsAnyJava && it.rawType() == bounds.rawType());
         for (var variant : variantsOf(term)) {
             var meaning =
                     new Meaning(variant, term.kind(), term.observations().instancesOf(variant));
@@ -262,11 +297,26 @@ public final class Vocabulary {
         for (var collection : Values.filter(base, it -> it.isList() || it.isMap())) {
             base.forEach(key -> terms.addAll(lookupsWith(collection, key)));
         }
-        terms.addAll(callsOf(formatter.protocolClass(), bounds, base));
-        for (var receiver : Values.filter(Values.prepend(bounds, base), Expression::isRecord)) {
-            terms.addAll(callsOf(receiver.rawType(), receiver, base));
+        Values.filter(helpers.callsWith(bounds, base), it -> it.slots() != 0)
+                .forEach(it -> terms.addAll(withParts(it, MAX_DEPTH / 2)));
+        if (allowsAnyJava) {
+            Values.filter(base, Expression::isList).forEach(it -> terms.addAll(endsOf(it)));
+            for (var table : Values.filter(withParts(bounds, 0), it -> it.isList() || it.isMap())) {
+                base.forEach(key -> terms.addAll(lookupsWith(table, key)));
+            }
         }
         return List.copyOf(terms);
+    }
+
+    private List<Expression> endsOf(Expression list) {
+        var guards = List.of(Atom.of(Operation.IS_EMPTY, list).opposite());
+        return Stream.of(Operation.FIRST, Operation.LAST)
+                .flatMap(it ->
+                        withParts(
+                                new Expression(it, "", meaningOfParts(list), guards, list),
+                                MAX_DEPTH / 2)
+                                .stream())
+                .toList();
     }
 
     private List<Expression> lookupsWith(Expression collection, Expression term) {
@@ -287,7 +337,8 @@ public final class Vocabulary {
 
     static boolean rangesOver(Expression key, Expression collection) {
         return key.detail() instanceof Variable variable
-                && variable.collection().equals(Optional.of(collection));
+                && (variable.collection().equals(Optional.of(collection))
+                        || variable.domain().filter(it -> it.hasKeysOf(collection)).isPresent());
     }
 
     private List<Expression> lookUp(Expression collection, Expression key) {
@@ -319,58 +370,5 @@ public final class Vocabulary {
                             zero));
         }
         return withParts(value, 0);
-    }
-
-    private List<HelperMethod> findHelpers(Class<?> owner) {
-        var excluded = new HashSet<>(Set.of("equals", "hashCode", "compareTo"));
-        if (owner.isRecord()) {
-            Records.components(owner).forEach(it -> excluded.add(it.getName()));
-        }
-        return Arrays.stream(owner.getDeclaredMethods())
-                .filter(it ->
-                        !it.isSynthetic()
-                                && !excluded.contains(it.getName())
-                                && kinds.isCalled(it.getName()))
-                .filter(it ->
-                        Modifier.isStatic(it.getModifiers())
-                                == (owner == formatter.protocolClass()))
-                .filter(it ->
-                        it.getParameterCount() <= 4 && RESULT_TYPES.contains(it.getReturnType()))
-                .filter(it -> formatter.canCall(it) && it.trySetAccessible())
-                .sorted(Comparator.comparing(Method::toString))
-                .map(HelperMethod::new)
-                .toList();
-    }
-
-    private List<Expression> callsOf(Class<?> owner, Expression receiver, List<Expression> base) {
-        var calls = new ArrayList<Expression>();
-        var arguments = Values.append(Values.filter(base, it -> !it.equals(receiver)), bounds);
-        for (var helper : helpers.computeIfAbsent(owner, this::findHelpers)) {
-            var method = helper.method();
-            var choices = new ArrayList<>(List.of(List.of(receiver)));
-            for (var type : method.getGenericParameterTypes()) {
-                var parameter =
-                        new Meaning(
-                                type,
-                                kinds.ofParameter(
-                                        method.getName(),
-                                        method.getParameterCount(),
-                                        choices.size() - 1));
-                choices.add(Values.filter(arguments, it -> fits(it, parameter)));
-            }
-            var tuples = Lists.cartesianProduct(choices);
-            if (tuples.size() <= MAX_CALLS_PER_METHOD) {
-                var meaning = new Meaning(method.getReturnType(), kinds.ofMember(method.getName()));
-                tuples.forEach(it ->
-                        calls.add(
-                                new Expression(
-                                        Operation.CALL,
-                                        helper,
-                                        meaning,
-                                        List.of(),
-                                        it.toArray(Expression[]::new))));
-            }
-        }
-        return Values.filter(calls, it -> it.slots() != 0);
     }
 }

@@ -15,9 +15,4 @@ public record LemmaLanguage(int maxVariables, boolean allowsArithmetic) {
                     new LemmaLanguage(2, false),
                     new LemmaLanguage(3, false),
                     new LemmaLanguage(3, true));
-
-    /// Returns the maximum number of comparisons in a lemma.
-    int maxComparisons() {
-        return maxVariables + 3;
-    }
 }

@@ -1,5 +1,4 @@
-/// Finds short invariants that hold in explored states and exclude a given state, and prints them
-/// as Java records. See [LemmaFinder].
+/// Connects the learner to the facts and formulas of bounded induction. See [LemmaFinder].
 @NullMarked
 package dev.ironwright.invariants.induction.lemma;
 

@@ -13,12 +13,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -30,7 +28,7 @@ public final class StateSample implements FactTable {
     private static final int MAX_WALK_LENGTH = 120;
 
     private final StateWalker walker;
-    private final Set<Long> visitedFingerprints = new HashSet<>();
+    private final Map<Long, Integer> indicesByFingerprint = new HashMap<>();
     private final List<int[]> factIdsByState = new ArrayList<>();
     private final List<BitSet> statesByFact = new ArrayList<>();
     private final Map<Formula, BitSet> statesByFactSet = new HashMap<>();
@@ -91,7 +89,7 @@ public final class StateSample implements FactTable {
     }
 
     private boolean addState(StateWalker.StateNode state) {
-        if (!visitedFingerprints.add(walker.fingerprint(state))) {
+        if (indicesByFingerprint.putIfAbsent(walker.fingerprint(state), states.size()) != null) {
             return false;
         }
         int[] factIds = walker.factIdsOf(state);
@@ -134,6 +132,13 @@ public final class StateSample implements FactTable {
     /// Returns an execution that reaches a state.
     public Trace traceTo(int stateIndex) {
         return walker.traceTo(states.get(stateIndex));
+    }
+
+    /// Returns the index of the state from which a state was first reached, unless it is initial.
+    public Optional<Integer> predecessorOf(int stateIndex) {
+        return states.get(stateIndex)
+                .parent()
+                .map(it -> indicesByFingerprint.get(walker.fingerprint(it)));
     }
 
     /// Returns the number of states.

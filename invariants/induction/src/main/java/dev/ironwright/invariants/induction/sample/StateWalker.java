@@ -56,6 +56,10 @@ public final class StateWalker implements FactTable {
             this.incomingStep = incomingStep;
         }
 
+        Optional<StateNode> parent() {
+            return Optional.ofNullable(parent);
+        }
+
         /// Returns the step that led to this state, which must not be initial.
         Step incomingStep() {
             return Objects.requireNonNull(incomingStep);

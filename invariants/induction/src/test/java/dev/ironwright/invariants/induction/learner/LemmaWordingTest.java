@@ -68,11 +68,15 @@ class LemmaWordingTest {
     private final DatumTable table = new DatumTable();
     private final List<State> states = Stream.generate(this::randomState).limit(100).toList();
     private final Vocabulary vocabulary =
-            new Vocabulary(Model.of(Voting.class), FORMATTER, SORTS, states);
+            new Vocabulary(Model.of(Voting.class), FORMATTER, SORTS, states, true);
     private final Threshold majority = new Threshold(2, true, vocabulary.boundTerms().get(1));
     private final ModelHints hints =
             new ModelHints(
-                    Map.of(NODE, List.of(majority)),
+                    Map.of(
+                            NODE,
+                            List.of(
+                                    majority,
+                                    new Threshold(1, false, Vocabulary.sizeOfRole(NODE)))),
                     Set.of("node"),
                     Set.of("node"),
                     Map.of(),
@@ -80,6 +84,7 @@ class LemmaWordingTest {
                     Set.of(VOTE),
                     Set.of(),
                     false);
+    private final Evidence evidence = new Evidence(vocabulary, hints);
 
     private <T> T any(List<T> values) {
         return values.get(random.nextInt(values.size()));
@@ -136,8 +141,18 @@ class LemmaWordingTest {
     }
 
     private List<Condition> comparisons(List<Variable> variables) {
+        var terms = vocabulary.termsOf(variables);
+        var forms =
+                new BoundedForms(
+                        new BoundedLanguage(3, true, variables.size() == 1, List.of(), _ -> true),
+                        vocabulary,
+                        hints);
         return Values.map(
-                Comparisons.of(vocabulary.termsOf(variables), vocabulary, hints),
+                forms.literals(
+                        new Signature(variables, List.of(), 0),
+                        terms,
+                        Comparisons.of(terms, vocabulary, hints),
+                        evidence),
                 Literal::condition);
     }
 
@@ -190,7 +205,8 @@ class LemmaWordingTest {
                     N  | a.role == LEADER & a.term < 1 | LeaderNodeTermAtLeast1 | If a node's role is LEADER, then the node's term is at least 1.
                     N  | a.id != a.choice.get | NodeIsChoice | If a node's choice is present, then the node is the node's choice.
                     NN | a.id != b.id & a.voted & !b.voted | NodeVotedIfOtherNodeVoted | If a node's voted flag is set, then every other node's voted flag is set.
-                    NN | a.role == LEADER & a.term < b.term | LeaderNodeTermAtLeastOtherNodeTerm | If a node's role is LEADER, then the node's term is at least any second node's term. The second node need not be a different one.
+                    NN | a.role == LEADER & a.term < b.term | LeaderNodeTermAtLeastOtherNodeTerm | If a node's role is LEADER, then the node's term is at least any second node's term.
+                    NN | a.voters.contains(b.id) & !b.voted | NodeVotedIfNodeInOtherNodeVoters | If a node is in a second node's voters, then the node's voted flag is set. The second node need not be a different one.
                     VV | a.source == b.source & a.term != b.term | OneVoteTermPerSender | All Vote packets with the same sender have the same term.
                     VN | b.voted & b.voters.contains(a.source) & b.credit < 0 & b.term < a.term | NodeTermAtLeastVoteTermDependingOnVotersAndVoted | If a Vote's sender is in a node's voters and the node's voted flag is set and the node's credit is below 0, then the node's term is at least the Vote's term.
                     """)
@@ -242,18 +258,32 @@ class LemmaWordingTest {
                         + " node's term.");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "a.term < a.credit, true",
+        "a.term < bounds.lastTerm, true",
+        "a.credit < bounds.lastTerm, false",
+        "a.term < a.id.index, false"
+    })
+    void onlyCountersInTheStateAreComparedAcrossKinds(String comparison, boolean isAllowed) {
+        assertEquals(
+                isAllowed,
+                comparisons(List.of(new Variable(0, NODE))).stream()
+                        .anyMatch(it ->
+                                it instanceof Atom atom
+                                        && textOf(atom.predicate(), atom.truth())
+                                                .equals(comparison)));
+    }
+
     /// Returns lemmas that together use every operation and constant.
     private List<Lemma> randomLemmas() {
-        var evidence = new Evidence(vocabulary, hints);
+
         var lemmas = new ArrayList<Lemma>();
         var covered = new HashSet<Object>();
         for (var signature : Signature.allOf(vocabulary, hints)) {
             var variables = signature.variables();
             var conditions = new ArrayList<>(comparisons(variables));
-            if (variables.size() == 1) {
-                conditions.addAll(
-                        Values.map(evidence.conclusionsAbout(variables), Literal::condition));
-            }
+
             Collections.shuffle(conditions, random);
             lemmas.add(
                     new Lemma(
