@@ -1,9 +1,10 @@
 package dev.ironwright.invariants.induction.learner;
 
 import dev.ironwright.invariants.induction.learner.Condition.Atom;
-import java.util.List;
 import dev.ironwright.protocols.Values;
+
 import java.util.ArrayList;
+import java.util.List;
 
 /// Makes comparisons of data costly, unless they are *anchored* by an equation of ballots.
 ///
@@ -15,16 +16,39 @@ record Anchoring(Vocabulary vocabulary, ModelHints hints) {
 
     List<Literal> applyTo(List<Literal> literals, Signature signature) {
         var first = signature.variables().getFirst().sort();
-        if (first.isPacket() && !hints.countedMessages().contains(first) && signature.variables().stream().allMatch(it -> it.sort().equals(first))) { return literals; }
-        var anchors = Values.filter(literals, it -> it.condition() instanceof Atom atom && atom.isEquation() && isBallot(atom.left()) && isBallot(atom.right()) && atom.left().slots() != atom.right().slots());
+        if (first.isPacket()
+                && !hints.countedMessages().contains(first)
+                && signature.variables().stream().allMatch(it -> it.sort().equals(first))) {
+            return literals;
+        }
+        var anchors =
+                Values.filter(
+                        literals,
+                        it ->
+                                it.condition() instanceof Atom atom
+                                        && atom.isEquation()
+                                        && isBallot(atom.left())
+                                        && isBallot(atom.right())
+                                        && atom.left().slots() != atom.right().slots());
         var result = new ArrayList<Literal>();
         for (var literal : literals) {
             var condition = literal.condition();
-            boolean comparesData = condition.isLocal() && !isEquation(condition) && comparesData(condition.find(Atom.class).getFirst());
+            boolean comparesData =
+                    condition.isLocal()
+                            && !isEquation(condition)
+                            && comparesData(condition.find(Atom.class).getFirst());
             result.add(comparesData ? new Literal(condition, literal.cost() + PENALTY) : literal);
             if (comparesData && literal.cost() < 2 * Literal.BASE_COST) {
-                for (var anchor : Values.filter(anchors, it -> (condition.slots() & it.condition().slots()) == it.condition().slots())) {
-                    result.add(new Literal(Condition.all(List.of(anchor.condition(), condition)), costOf(anchor) + literal.cost()));
+                for (var anchor :
+                        Values.filter(
+                                anchors,
+                                it ->
+                                        (condition.slots() & it.condition().slots())
+                                                == it.condition().slots())) {
+                    result.add(
+                            new Literal(
+                                    Condition.all(List.of(anchor.condition(), condition)),
+                                    costOf(anchor) + literal.cost()));
                 }
             }
         }
@@ -32,17 +56,36 @@ record Anchoring(Vocabulary vocabulary, ModelHints hints) {
     }
 
     /// A remembered vote is better traced to the packet that it came from.
- private static int costOf(Literal anchor) { return anchor.cost() + (((Atom) anchor.condition()).predicate().guards().isEmpty() ? 0 : PENALTY * 2 / 3); }
+    private static int costOf(Literal anchor) {
+        return anchor.cost()
+                + (((Atom) anchor.condition()).predicate().guards().isEmpty()
+                        ? 0
+                        : PENALTY * 2 / 3);
+    }
 
- private boolean isBallot(Expression term) { return !term.fieldName().isEmpty() && !term.operand(0).isOrdered() && Comparisons.hasMeaningfulOrder(term, vocabulary, hints); }
+    private boolean isBallot(Expression term) {
+        return !term.fieldName().isEmpty()
+                && !term.operand(0).isOrdered()
+                && Comparisons.hasMeaningfulOrder(term, vocabulary, hints);
+    }
 
     /// An equation of data is a premise, such as that two slots are the same.
-    private static boolean isEquation(Condition condition) { return condition instanceof Atom atom && atom.isEquation(); }
+    private static boolean isEquation(Condition condition) {
+        return condition instanceof Atom atom && atom.isEquation();
+    }
 
     private boolean comparesData(Atom atom) {
         var term = atom.left();
-        boolean isData = !term.isHost() && !term.isSet() && !term.isMap() && !term.is(Operation.HOST_INDEX) && !Comparisons.hasMeaningfulOrder(term, vocabulary, hints);
+        boolean isData =
+                !term.isHost()
+                        && !term.isSet()
+                        && !term.isMap()
+                        && !term.is(Operation.HOST_INDEX)
+                        && !Comparisons.hasMeaningfulOrder(term, vocabulary, hints);
         boolean comparesSizes = term.is(Operation.SIZE) && atom.right().is(Operation.SIZE);
- return (isData || comparesSizes) && atom.predicate().operands().size() == 2 && term.slots() != 0 && atom.right().slots() != 0;
+        return (isData || comparesSizes)
+                && atom.predicate().operands().size() == 2
+                && term.slots() != 0
+                && atom.right().slots() != 0;
     }
 }

@@ -56,15 +56,27 @@ final class Evidence {
         var components = signature.components();
         var literals = new ArrayList<Literal>();
         // The shared or ghost variables may complete what a host knows.
-        boolean isOneSubject = components.size() == 1 || signature.variables().size() == 2 && components.getFirst().sort().isHost() && components.getLast().sort().kind() == Sort.Kind.VARIABLES;
-        if (isOneSubject) { literals.addAll(conclusionsAbout(signature.variables())); }
-        if (components.size() == 2) { components.forEach(it -> literals.addAll(possibilitiesOf(it))); }
+        boolean isOneSubject =
+                components.size() == 1
+                        || signature.variables().size() == 2
+                                && components.getFirst().sort().isHost()
+                                && components.getLast().sort().kind() == Sort.Kind.VARIABLES;
+        if (isOneSubject) {
+            literals.addAll(conclusionsAbout(signature.variables()));
+        }
+        if (components.size() == 2) {
+            components.forEach(it -> literals.addAll(possibilitiesOf(it)));
+        }
         return literals;
     }
 
     /// Returns true if hosts stop voting for some packets once they have passed their ballots.
     boolean hasBallots() {
-        return vocabulary.sorts().stream().anyMatch(it -> it.isPacket() && !hints.countedMessages().contains(it) && !possibilitiesOf(new Variable(0, it)).isEmpty());
+        return vocabulary.sorts().stream()
+                .anyMatch(it ->
+                        it.isPacket()
+                                && !hints.countedMessages().contains(it)
+                                && !possibilitiesOf(new Variable(0, it)).isEmpty());
     }
 
     /// Returns the literals that a subject lacks evidence.
@@ -118,7 +130,15 @@ final class Evidence {
         var literals = new ArrayList<Literal>();
         for (var pattern : new WitnessPatterns(vocabulary, hints, subject, witness).find()) {
             var conditions = pattern.conditions();
-            int cost = PROVENANCE_COST + 3 * pattern.cost() - (pattern.order().isPresent() ? RARE : 0) + (sort.isHost() || hints.countedMessages().isEmpty() && !subject.sort().isPacket() ? 2 * RARE : 0);
+            int cost =
+                    PROVENANCE_COST
+                            + 3 * pattern.cost()
+                            - (pattern.order().isPresent() ? RARE : 0)
+                            + (sort.isHost()
+                                            || hints.countedMessages().isEmpty()
+                                                    && !subject.sort().isPacket()
+                                    ? 2 * RARE
+                                    : 0);
             // The senders that a host has collected are the usual start of a certificate.
             boolean isCollected =
                     pattern.equations().stream()
@@ -147,10 +167,17 @@ final class Evidence {
                         quorums(
                                 vote.member,
                                 vote.condition,
-                                CERTIFICATE_COST - 1 + pattern.cost() + 4 * (pattern.freeCount() - 1))) {
-                    // A certificate that every such packet has is better stated by a lemma of its own.
- if (subjectOf(witness).examples().stream().allMatch(it -> it.satisfies(quorum.condition()))) { continue; }
- var body = Condition.all(Values.append(conditions, quorum.condition()));
+                                CERTIFICATE_COST
+                                        - 1
+                                        + pattern.cost()
+                                        + 4 * (pattern.freeCount() - 1))) {
+                    // A certificate that every such packet has is better stated by a lemma of its
+                    // own.
+                    if (subjectOf(witness).examples().stream()
+                            .allMatch(it -> it.satisfies(quorum.condition()))) {
+                        continue;
+                    }
+                    var body = Condition.all(Values.append(conditions, quorum.condition()));
                     literals.add(new Literal(Condition.exists(witness, body), quorum.cost()));
                 }
             }
@@ -231,7 +258,10 @@ final class Evidence {
                     && subject.isLasting(member, atom)) {
                 int cost =
                         PROGRESS_COST
-                                + (atom.predicate().is(Operation.LESS) && !atom.left().is(Operation.SIZE) ? 0 : hasBallots() ? 2 * RARE : 3)
+                                + (atom.predicate().is(Operation.LESS)
+                                                && !atom.left().is(Operation.SIZE)
+                                        ? 0
+                                        : hasBallots() ? 2 * RARE : 3)
                                 + (atom.slots() == 1 << Variable.MEMBER ? RARE : 0);
                 literals.addAll(quorums(member, atom, cost));
                 // A member has reached a number, and has never reported a lower one.
@@ -242,7 +272,14 @@ final class Evidence {
                     var both = Condition.all(List.of(atom, vote.condition.negated()));
                     if (vote.pattern.order().orElseThrow().right().equals(atom.right())
                             && subject.isLasting(member, both)) {
-                        literals.addAll(quorums(member, both, cost + vote.cost + (hasBallots() ? RARE : 0))); } } }
+                        literals.addAll(
+                                quorums(
+                                        member,
+                                        both,
+                                        cost + vote.cost + (hasBallots() ? RARE : 0)));
+                    }
+                }
+            }
         }
         return literals;
     }
@@ -261,7 +298,8 @@ final class Evidence {
                     for (var vote : votesFor(subject)) {
                         if (vote.pattern.freeCount() <= 1
                                 && !vote.pattern.isBehind()
-                                && !vote.message.equals(subject.sort()) && !hints.thresholdsOf(vote.member.sort()).isEmpty()) {
+                                && !vote.message.equals(subject.sort())
+                                && !hints.thresholdsOf(vote.member.sort()).isEmpty()) {
                             literals.addAll(possibilitiesOf(subject, vote));
                         }
                     }
@@ -275,6 +313,7 @@ final class Evidence {
             for (var term : Values.map(vote.pattern.equations(), Atom::right)) {
                 if (field.slots() >> Variable.MEMBER != 0
                         && field.isOrdered()
+                        && !field.is(Operation.SIZE)
                         && field.isComparableWith(term)) {
                     var hasPassed = Atom.less(term, field);
                     var mayVote = Condition.any(List.of(hasPassed.negated(), vote.condition));
@@ -285,7 +324,10 @@ final class Evidence {
                                         + vote.cost
                                         + (term.guards().isEmpty() ? 0 : RARE)
                                         + (field.guards().isEmpty() ? 0 : 4)
-                                        + (subject.sort().isPacket() ? 0 : 8) + (hints.countedMessages().contains(subject.sort()) ? RARE : 0);
+                                        + (subject.sort().isPacket() ? 0 : 8)
+                                        + (hints.countedMessages().contains(subject.sort())
+                                                ? RARE
+                                                : 0);
                         literals.addAll(quorums(vote.member, mayVote, cost));
                     }
                 }

@@ -19,12 +19,28 @@ public record Lemma(List<Variable> variables, List<Condition> conditions, int co
     /// packets of collected hosts. In a small state, such lemmas can lead step by step to the first
     /// ballot, but in general that needs an induction.
     public boolean canFormChain() {
-      if (conditions.stream().anyMatch(it -> it instanceof Atom atom && atom.truth() && atom.predicate().is(Operation.CONTAINS) && atom.right().isHost() && variables.getFirst().sort().isPacket())) { return true; }
+        if (conditions.stream()
+                .anyMatch(it ->
+                        it instanceof Atom atom
+                                && atom.truth()
+                                && atom.predicate().is(Operation.CONTAINS)
+                                && atom.right().isHost()
+                                && variables.getFirst().sort().isPacket())) {
+            return true;
+        }
         var evidence = Condition.all(Values.filter(conditions, it -> !it.isLocal()));
         var atoms = evidence.find(Atom.class);
-        boolean isRemembered = variables.size() > 1 || !variables.getFirst().sort().isPacket() || atoms.stream().anyMatch(it -> !it.predicate().guards().isEmpty());
-        boolean isCollected = atoms.stream().anyMatch(it -> it.right().isHost() && it.right().is(Operation.VARIABLE));
-        return !atoms.isEmpty() && evidence.find(Condition.Quorum.class).isEmpty() && isRemembered && !isCollected;
+        boolean isRemembered =
+                variables.size() > 1
+                        || !variables.getFirst().sort().isPacket()
+                        || atoms.stream().anyMatch(it -> !it.predicate().guards().isEmpty());
+        boolean isCollected =
+                atoms.stream()
+                        .anyMatch(it -> it.right().isHost() && it.right().is(Operation.VARIABLE));
+        return !atoms.isEmpty()
+                && evidence.find(Condition.Quorum.class).isEmpty()
+                && isRemembered
+                && !isCollected;
     }
 
     /// Returns one lemma for both, if they differ only in a constant with which they compare.

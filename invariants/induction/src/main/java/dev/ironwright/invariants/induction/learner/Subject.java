@@ -1,14 +1,13 @@
 package dev.ironwright.invariants.induction.learner;
 
-import java.util.Map;
-import java.util.HashMap;
-
 import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /// A component of a lemma with the elements that it holds, and sampled values of these.
@@ -44,7 +43,8 @@ final class Subject {
     }
 
     private final List<Variable> variables;
-    private final List<Expression> terms; private final Map<State, List<State>> histories = new HashMap<>();
+    private final List<Expression> terms;
+    private final Map<State, List<State>> histories = new HashMap<>();
     private final List<Example> examples = new ArrayList<>();
 
     Subject(List<Variable> variables, Vocabulary vocabulary) {
@@ -94,8 +94,11 @@ final class Subject {
         boolean isReached = false;
         for (var example : examples) {
             Work.LEMMA_BINDING.charge(12);
-            var history = histories.computeIfAbsent(example.state, it -> List.of(it, it.earlier(4), it.earlier(16), it.earlier(100)));
- for (int i = 0; i < example.state.membersOf(host.sort()).length; i++) {
+            var history =
+                    histories.computeIfAbsent(
+                            example.state,
+                            it -> List.of(it, it.earlier(4), it.earlier(16), it.earlier(100)));
+            for (int i = 0; i < example.state.membersOf(host.sort()).length; i++) {
                 boolean holdsLater = true;
                 for (var state : history) {
                     example.tuple[host.slot()] = state.membersOf(host.sort())[i];

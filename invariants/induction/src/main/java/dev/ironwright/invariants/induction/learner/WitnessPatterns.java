@@ -132,8 +132,10 @@ final class WitnessPatterns {
                         Values.filter(
                                 subject.terms(),
                                 it -> !it.is(Operation.CALL) && field.isComparableWith(it)));
-        if (hints.broadcastMessages().contains(subject.sort())) { partners.removeIf(it -> it.isEnvelopeField() && it.fieldName().equals("destination")); }
- if (field.rawType().isEnum() && partners.isEmpty()) {
+        if (hints.broadcastMessages().contains(subject.sort())) {
+            partners.removeIf(it -> it.isEnvelopeField() && it.fieldName().equals("destination"));
+        }
+        if (field.rawType().isEnum() && partners.isEmpty()) {
             List.of(field.rawType().getEnumConstants())
                     .forEach(it -> partners.add(vocabulary.constant(it)));
         }
