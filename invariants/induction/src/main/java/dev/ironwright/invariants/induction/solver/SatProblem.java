@@ -7,6 +7,7 @@ import org.sat4j.core.VecInt;
 import org.sat4j.minisat.SolverFactory;
 import org.sat4j.minisat.core.ICDCL;
 import org.sat4j.minisat.orders.PositiveLiteralSelectionStrategy;
+import org.sat4j.minisat.orders.RSATPhaseSelectionStrategy;
 import org.sat4j.specs.ContradictionException;
 import org.sat4j.specs.ISolverService;
 import org.sat4j.specs.SearchListenerAdapter;
@@ -18,20 +19,34 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// An incremental SAT problem. Literals are non-zero integers, as in the DIMACS format.
-final class SatProblem {
+public final class SatProblem {
     private static final int MAX_PAIRWISE_LITERALS = 8;
 
     private final ICDCL<?> solver = SolverFactory.newMiniLearningHeapEZSimp();
 
     private final int trueLiteral;
 
+    private final boolean isCircuit;
+    private int solvedVariableCount;
     private long conflictsLeft;
     private long chargedPropagations;
     private long chargedInspections;
 
     SatProblem() {
+        this(false);
+    }
+
+    /// Creates a problem.
+    ///
+    /// @param isCircuit whether most variables are gates, whose values are kept between calls
+    public SatProblem(boolean isCircuit) {
+        this.isCircuit = isCircuit;
         // Choosing a value settles a variable of the model, whereas excluding one settles little.
-        solver.getOrder().setPhaseSelectionStrategy(new PositiveLiteralSelectionStrategy());
+        solver.getOrder()
+                .setPhaseSelectionStrategy(
+                        isCircuit
+                                ? new RSATPhaseSelectionStrategy()
+                                : new PositiveLiteralSelectionStrategy());
 
         // With the default limit, which is a time, each call would start a timer thread.
         solver.setTimeoutOnConflicts(Integer.MAX_VALUE);
@@ -52,7 +67,7 @@ final class SatProblem {
         addClause(trueLiteral);
     }
 
-    int newVariable() {
+    public int newVariable() {
         return solver.nextFreeVarId(true);
     }
 
@@ -65,11 +80,19 @@ final class SatProblem {
     }
 
     void addClause(int... literals) {
+        if (!tryAddClause(literals)) {
+            throw new IllegalStateException("the transition relation is unsatisfiable");
+        }
+    }
+
+    /// Returns false if a clause evidently contradicts the others, and is therefore not added.
+    public boolean tryAddClause(int... literals) {
         Work.SAT_CLAUSE.charge(1);
         try {
             solver.addClause(new VecInt(literals.clone()));
-        } catch (ContradictionException e) {
-            throw new IllegalStateException("the transition relation is unsatisfiable", e);
+            return true;
+        } catch (ContradictionException _) {
+            return false;
         }
     }
 
@@ -130,9 +153,12 @@ final class SatProblem {
     }
 
     /// Returns whether the clauses are satisfiable, or nothing if that takes too many conflicts.
-    Optional<Boolean> solve(int[] assumptions, long maxConflicts) {
+    public Optional<Boolean> solve(int[] assumptions, long maxConflicts) {
         HangGuard.checkDeadline();
         conflictsLeft = maxConflicts;
+        // Sat4j can keep its order of variables only if there are no new ones.
+        solver.setKeepSolverHot(isCircuit && solvedVariableCount == variableCount());
+        solvedVariableCount = variableCount();
         try {
             return Optional.of(solver.isSatisfiable(new VecInt(assumptions.clone())));
         } catch (org.sat4j.specs.TimeoutException _) {
@@ -154,12 +180,12 @@ final class SatProblem {
     }
 
     /// Returns the value of a variable in the last solution.
-    boolean solutionValue(int variable) {
+    public boolean solutionValue(int variable) {
         return solver.model(variable);
     }
 
     /// Returns the variables of the assumptions that made the last call unsatisfiable.
-    Set<Integer> unsatCoreVariables() {
+    public Set<Integer> unsatCoreVariables() {
         var unsatCore = solver.unsatExplanation();
         return unsatCore == null
                 ? Set.of()
