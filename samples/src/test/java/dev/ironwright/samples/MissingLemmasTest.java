@@ -40,8 +40,7 @@ class MissingLemmasTest {
                         .filter(name -> !name.equals(lemma))
                         .toList();
         var withoutOtherLemmas =
-                new ProofRequest.Strategy(
-                        Optional.of(List.of()), false, false, ProofRequest.Searches.ALL);
+                new ProofRequest.Strategy(Optional.of(List.of()), false, ProofRequest.Searches.ALL);
         var request =
                 ProofRequest.DEFAULT.withProperties(remaining).withStrategy(withoutOtherLemmas);
         var report = Prover.prove(model, request, new Control(), _ -> {});

@@ -1,12 +1,11 @@
 package dev.ironwright.invariants.prover;
 
-import dev.ironwright.invariants.prover.solver.QueryFolder;
-
 import dev.ironwright.invariants.prover.library.Library;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.prover.solver.ModelFinder;
+import dev.ironwright.invariants.prover.solver.QueryFolder;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.validation.CounterexampleReader;
 import dev.ironwright.invariants.prover.validation.ModelSizes;
@@ -75,9 +74,18 @@ final class FailureAnalysis {
         return List.copyOf(suspectSizes);
     }
 
-    List<QueryFolder.Entry> indexEntries() { return failures.stream().map(it -> new QueryFolder.Entry(it.obligation().description(), it.answer().label(), List.of(), List.of())).toList(); }
+    List<QueryFolder.Entry> indexEntries() {
+        return failures.stream()
+                .map(it ->
+                        new QueryFolder.Entry(
+                                it.obligation().description(),
+                                it.answer().label(),
+                                List.of(),
+                                List.of()))
+                .toList();
+    }
 
- void suspect(ModelSizes.SizedInstance size) {
+    void suspect(ModelSizes.SizedInstance size) {
         suspectSizes.add(size);
     }
 

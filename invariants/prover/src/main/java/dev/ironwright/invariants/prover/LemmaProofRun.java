@@ -1,7 +1,5 @@
 package dev.ironwright.invariants.prover;
 
-import dev.ironwright.invariants.prover.solver.AnswerCache;
-
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
@@ -12,7 +10,7 @@ import dev.ironwright.invariants.prover.lemmas.LemmaProblem;
 import dev.ironwright.invariants.prover.lemmas.LemmaSearch;
 import dev.ironwright.invariants.prover.lemmas.ObligationRepair;
 import dev.ironwright.invariants.prover.lemmas.SearchFailedException;
-import dev.ironwright.invariants.prover.lemmas.T;
+import dev.ironwright.invariants.prover.solver.AnswerCache;
 import dev.ironwright.invariants.prover.solver.ObligationSolver;
 import dev.ironwright.invariants.prover.validation.Samples;
 import dev.ironwright.protocols.Values;
@@ -32,12 +30,13 @@ import java.util.stream.Collectors;
 /// The lemmas are compiled into a copy of the model and proved like any others, so the search is
 /// not trusted. Another thread may call [#result] when it abandons the run.
 final class LemmaProofRun {
-    private static final long SEARCH_WORK = Work.ofSeconds(Integer.getInteger("work", 60));
+    private static final long SEARCH_WORK = Work.ofSeconds(90);
     private static final long PARTIAL_RESULT_WORK = Work.ofSeconds(8);
-    private static final int MAX_ATTEMPTS = Integer.getInteger("attempts", 5);
+    private static final int MAX_ATTEMPTS = 5;
     private static final Pattern WORD = Pattern.compile("\\p{javaJavaIdentifierPart}+");
 
-    private final AnswerCache answers = new AnswerCache(); private final Loaded model;
+    private final AnswerCache answers = new AnswerCache();
+    private final Loaded model;
     private final ProofRequest request;
     private final LemmaCompiler compiler;
     private final TimeBudget budget;
@@ -68,13 +67,15 @@ final class LemmaProofRun {
 
     /// @param original the report about the model without found lemmas
     LemmaProof result(ProofReport original) {
-        
+
         return proof.orElseGet(() ->
                 new LemmaProof(
                         original,
                         model,
-                        failure.filter(
-                                _ -> !original.isProved() && !(original.outcome() instanceof ProofOutcome.Violated))));
+                        failure.filter(_ ->
+                                !original.isProved()
+                                        && !(original.outcome()
+                                                instanceof ProofOutcome.Violated))));
     }
 
     /// Returns true if it finds and proves sufficient lemmas.
@@ -86,7 +87,7 @@ final class LemmaProofRun {
                 throw new SearchFailedException("the search does not support contracts");
             }
             if (!HangGuard.runWithinBudget(
-                            budget.subBudget(hasOpaqueCode(safety) ? SEARCH_WORK / 8 : SEARCH_WORK), () -> alternate(safety, samples, open))
+                            budget.subBudget(workLimit()), () -> alternate(safety, samples, open))
                     && !budget.isExhausted()) {
                 fail("the search reached its limit on work");
             }
@@ -95,27 +96,20 @@ final class LemmaProofRun {
         } catch (UncheckedIOException e) {
             throw e;
         } catch (RuntimeException e) {
-            e.printStackTrace(); // T
             // The ordinary report is still valid, and more useful than a stack trace.
             fail("the search cannot handle this model (" + e + ")");
             search = Optional.empty();
         }
-        T.mark(
-                "end "
-                        + budget.spentWork() / 1e9
-                        + " "
-                        + proof.isPresent()
-                        + failure.get().failureReason());
-        if (proof.isEmpty() && Boolean.getBoolean("quick")) {
-            T.stop.run();
-        } // T
         return proof.isPresent();
     }
 
-    /// Such a model usually lacks a contract, which no lemma can replace.
- private static boolean hasOpaqueCode(SafetyRun safety) { return !safety.translated().model().system().opaqueNames().isEmpty(); }
+    /// Leaves time for the prover, and for the explanation of a failure.
+    private long workLimit() {
+        long available = Work.of(request.timeLimit());
+        return Math.clamp(SEARCH_WORK, available / 10, available / 3);
+    }
 
- private void fail(String reason) {
+    private void fail(String reason) {
         failure =
                 Optional.of(
                         new LemmaProof.Search(
@@ -149,14 +143,13 @@ final class LemmaProofRun {
         for (int round = 1; ; round++) {
             var source = lemmas.complete();
             var open = source.hasLemmas() ? attempt(source.lemmas()) : List.of(firstOpen);
-            T.mark("attempt " + open);
             if (open.isEmpty()) {
                 return;
             }
             progressListener.accept(
                     "searching for lemmas: another way to show that "
                             + open.getFirst().description());
-            if (round == MAX_ATTEMPTS || hasOpaqueCode(safety)
+            if (round == MAX_ATTEMPTS
                     || Values.filter(open, it -> repair.repair(source, it)).isEmpty()) {
                 open.forEach(source::abandon);
                 throw new SearchFailedException(
@@ -201,8 +194,7 @@ final class LemmaProofRun {
     /// Gives lemmas to the prover, and returns the obligations that stay open.
     private List<OpenObligation> attempt(List<InferredLemma> lemmas) {
         attemptCount++;
-        T.log(() -> String.join("\n", Values.map(lemmas, InferredLemma::javaSource)));
-        var copy = T.t("compile", () -> compiler.compile(lemmas));
+        var copy = compiler.compile(lemmas);
         var report = prove(copy, lemmas, requestFor(lemmas, Optional.empty()));
         HangGuard.checkDeadline();
         var open = Values.map(report.findings().failures(), ProofFindings.Failure::obligation);
@@ -223,7 +215,6 @@ final class LemmaProofRun {
                                                     Optional.empty(),
                                                     Optional.empty()))));
         } else if (open.isEmpty()) {
-            T.log(() -> " ## " + report.outcome());
             throw new SearchFailedException(
                     "the prover's result for the found lemmas is " + report.outcome().label());
         }
@@ -237,7 +228,7 @@ final class LemmaProofRun {
                         .map(it -> Values.concat(it, Values.map(lemmas, InferredLemma::name)));
         var strategy =
                 new ProofRequest.Strategy(
-                        names, old.isBrief(), false, old.searches(), old.omitsConditionalClaims());
+                        names, false, old.searches(), old.omitsConditionalClaims());
         return new ProofRequest(
                 request.propertyNames(),
                 request.scope(),
@@ -255,10 +246,7 @@ final class LemmaProofRun {
                         copy,
                         attempt,
                         budget,
-                        it -> {
-                            T.log(() -> " . " + it);
-                            progressListener.accept(prefix + it);
-                        },
+                        it -> progressListener.accept(prefix + it),
                         new ProofMode.Candidate(shortCheck, search.orElseThrow().refutedGuesses()));
         return run.report(answers.during(run::run));
     }

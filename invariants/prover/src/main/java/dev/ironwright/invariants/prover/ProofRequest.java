@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param scope the configurations that the proof must cover
 /// @param seed the solver's random seed
 /// @param emitDirectory the directory that receives each solver query as an SMT-LIB file
-/// @param timeLimit the time after which the proof is abandoned; it affects no other result
+/// @param timeLimit the time after which the proof is abandoned; it also scales a lemma search
 /// @param includesLiveness whether all liveness claims must be proved too
 public record ProofRequest(
         List<String> propertyNames,
@@ -37,28 +37,23 @@ public record ProofRequest(
                     0,
                     Optional.empty(),
                     Duration.ofMinutes(Integer.getInteger("ironwright.proof.minutes", 10)),
-                    new Strategy(Optional.empty(), false, false, Searches.ALL),
+                    new Strategy(Optional.empty(), false, Searches.ALL),
                     false);
 
     /// The means that a proof may use.
     ///
     /// @param lemmaNames the only invariants that may serve as lemmas; empty to allow all
-    /// @param isBrief whether the solver gives up on obligations that are not easy
     /// @param assumesLemmas whether the lemmas are assumed instead of proved, so that the outcome is
     ///     at best [ProofOutcome.Conditional]
     /// @param omitsConditionalClaims whether the theorem's `assumingContracts` are omitted
     public record Strategy(
             Optional<List<String>> lemmaNames,
-            boolean isBrief,
             boolean assumesLemmas,
             Searches searches,
             boolean omitsConditionalClaims) {
         public Strategy(
-                Optional<List<String>> lemmaNames,
-                boolean isBrief,
-                boolean assumesLemmas,
-                Searches searches) {
-            this(lemmaNames, isBrief, assumesLemmas, searches, false);
+                Optional<List<String>> lemmaNames, boolean assumesLemmas, Searches searches) {
+            this(lemmaNames, assumesLemmas, searches, false);
         }
     }
 
@@ -66,9 +61,8 @@ public record ProofRequest(
     public enum Searches {
         /// Only the solver decides, as tests of the solver require.
         NONE,
-        /// A short check precedes the proof, which ends at its first open obligation.
-        SHORT_CHECK,
-        /// In addition, all open obligations are found and explained.
+
+        /// A short check precedes the proof, and all open obligations are found and explained.
         ALL
     }
 
@@ -158,7 +152,6 @@ public record ProofRequest(
         return withStrategy(
                 new Strategy(
                         strategy.lemmaNames,
-                        strategy.isBrief,
                         strategy.assumesLemmas,
                         searches,
                         strategy.omitsConditionalClaims));
@@ -168,7 +161,6 @@ public record ProofRequest(
         return withStrategy(
                 new Strategy(
                         strategy.lemmaNames,
-                        strategy.isBrief,
                         assumesLemmas,
                         strategy.searches,
                         strategy.omitsConditionalClaims));
@@ -177,12 +169,7 @@ public record ProofRequest(
     /// Omits the claims that the model's theorem declares to rest on tested contracts.
     public ProofRequest withoutConditionalClaims() {
         return withStrategy(
-                new Strategy(
-                        strategy.lemmaNames,
-                        strategy.isBrief,
-                        strategy.assumesLemmas,
-                        strategy.searches,
-                        true));
+                new Strategy(strategy.lemmaNames, strategy.assumesLemmas, strategy.searches, true));
     }
 
     public ProofRequest withStrategy(Strategy newStrategy) {

@@ -8,7 +8,6 @@ import dev.ironwright.invariants.induction.budget.InductionLimits;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.internal.advice.Wording;
 import dev.ironwright.invariants.prover.source.SourceIndex;
-import dev.ironwright.invariants.prover.validation.ModelSizes;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.ResolvedSources;
 import dev.ironwright.protocols.model.Model;
@@ -53,8 +52,7 @@ public final class Prover {
             Consumer<String> progressListener) {
         var budget = budgetOf(request, control);
         return execute(
-                new ProofRun(
-                        loadedModel, request, budget, progressListener, new ProofMode.Plain()),
+                new ProofRun(loadedModel, request, budget, progressListener, new ProofMode.Plain()),
                 budget);
     }
 
@@ -103,11 +101,6 @@ public final class Prover {
                                 ClaimSelection.withProofOnlyClaims(
                                         model,
                                         new SourceIndex(sources, model.type().getClassLoader())));
-    }
-
-    /// Returns the sizes that a proof covers, of the model with its proof-only claims.
-    public static ModelSizes coveredSizes(Loaded loadedModel, ProofRequest request) {
-        return TranslatedModel.sizesOf(loadedModel, request, modelWithProofOnlyClaims(loadedModel));
     }
 
     /// Waits for the outcome. Returns empty if the task keeps running after it should have stopped.

@@ -1,15 +1,14 @@
 package dev.ironwright.invariants.prover;
 
-import dev.ironwright.protocols.model.Model;
-import dev.ironwright.invariants.prover.solver.ObligationSolver;
-
 import dev.ironwright.invariants.prover.solver.ModelFinder;
+import dev.ironwright.invariants.prover.solver.ObligationSolver;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.InvariantCandidates;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.validation.CounterexampleReader;
 import dev.ironwright.invariants.prover.validation.Samples;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +23,8 @@ record SafetyRun(
         ProofSearch search,
         FailureAnalysis analysis,
         CounterexampleSearch counterexamples) {
-    private static final int MAX_FAILURES_OF_CANDIDATE = 3; private static final int MAX_CLAIMS_WITHOUT_LEMMAS = 3;
+    private static final int MAX_FAILURES_OF_CANDIDATE = 3;
+    private static final int MAX_CLAIMS_WITHOUT_LEMMAS = 3;
 
     /// Returns a search with the guesses and lemmas that hold in the samples.
     ///
@@ -71,18 +71,25 @@ record SafetyRun(
     /// lemmas. That spares it the proofs of its guesses and the costly tactics.
     Optional<OpenObligation> evidentFailure(Obligations obligations, ModelFinder finder) {
         var claims = search.claims();
-        if (claims.size() > MAX_CLAIMS_WITHOUT_LEMMAS || !translated.plans().plansByClaim().isEmpty() || !translated.contracts().isEmpty() || claims.stream().anyMatch(it -> Model.isProofOnly(it.type().record()))) {
+        if (claims.size() > MAX_CLAIMS_WITHOUT_LEMMAS
+                || !translated.plans().plansByClaim().isEmpty()
+                || !translated.contracts().isEmpty()
+                || claims.stream().anyMatch(it -> Model.isProofOnly(it.type().record()))) {
             return Optional.empty();
         }
         obligations.assumeGuesses(search.guesses());
         var attempts = List.of(new Obligations.Attempt(claims, ObligationSolver.Effort.QUICK));
-        return claims.stream().filter(it -> translated.selection().requiredClaims().contains(it.type()))
+        return claims.stream()
+                .filter(it -> translated.selection().requiredClaims().contains(it.type()))
                 .flatMap(it -> obligations.inductionFailures(it, attempts))
-                .filter(it -> finder.findsQuickly(it.query())).map(Obligations.Failure::obligation).findFirst();
+                .filter(it -> finder.findsQuickly(it.query()))
+                .map(Obligations.Failure::obligation)
+                .findFirst();
     }
 
     /// Returns true if all obligations hold. Otherwise it lists a few, without explanations.
-    boolean solveCandidate(Set<String> refutedGuesses) { search.dropGuesses(refutedGuesses);
+    boolean solveCandidate(Set<String> refutedGuesses) {
+        search.dropGuesses(refutedGuesses);
         return search.run(failure -> {
             analysis.add(failure);
             return analysis.failures().size() < MAX_FAILURES_OF_CANDIDATE;

@@ -112,6 +112,32 @@ class ProofPlansTest {
                         .isProved());
     }
 
+    private static String withAddition(String own, String addition) {
+        return withMembers(
+                ringWith(own),
+                "@ProofOnly "
+                        + addition
+                        + " record Added(At<Node> node) implements Invariant { public boolean"
+                        + " holds() { return true; } }");
+    }
+
+    @Test
+    void lemmaCannotChangeTheKindOfAProofOrMakeItCircular() {
+        var implication = "@Proof(of = OneHolder.class, followsFrom = Added.class)";
+        var mixed =
+                assertThrows(
+                        MistakeException.class,
+                        () -> prove(withAddition("@Proof(of = OneHolder.class)", implication)));
+        assertTrue(mixed.mistake().what().contains("two @Proof"), mixed::toString);
+
+        var source =
+                withAddition(
+                        "@Proof(of = OneHolder.class, followsFrom = OneToken.class)",
+                        implication + " @Proof(followsFrom = OneHolder.class)");
+        var cycle = assertThrows(MistakeException.class, () -> prove(source));
+        assertTrue(cycle.mistake().what().contains("circular"), cycle::toString);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',

@@ -59,7 +59,10 @@ class ProofScopeTest {
     @Test
     void boundsChangeTogetherWhereTheConstructorRequiresIt() {
         var model = TestModels.load(withConstructor("if (nodes != 3 * faulty + 3) REJECT"));
-        var sizes = Prover.coveredSizes(model, ProofRequest.DEFAULT).nearby();
+        var sizes =
+                TranslatedModel.sizesOf(
+                                model, ProofRequest.DEFAULT, Prover.modelWithProofOnlyClaims(model))
+                        .nearby();
         var descriptions = Values.map(sizes, ModelSizes.SizedInstance::description);
         assertTrue(descriptions.contains("nodes=6 faulty=1 ids=1"), descriptions::toString);
     }

@@ -50,7 +50,7 @@ final class MethodFlow {
     private final Map<Integer, NumberKind> locals = new HashMap<>();
     private final Map<Label, List<NumberKind>> stacksAtLabels = new HashMap<>();
     private final Map<Label, Map<Integer, NumberKind>> localsAtLabels = new HashMap<>();
- private final List<NumberKind> stack = new ArrayList<>();
+    private final List<NumberKind> stack = new ArrayList<>();
 
     MethodFlow(NumberKinds kinds, MethodModel method) {
         this.kinds = kinds;
@@ -87,14 +87,15 @@ final class MethodFlow {
         stack.clear();
         stack.addAll(mergedStack);
         // The code for a pattern jumps over places where its bindings are out of scope.
- localsAtLabels.getOrDefault(frame.target(), Map.of()).forEach(locals::putIfAbsent);
- // The slots of variables that are out of scope are reused for unrelated ones.
+        localsAtLabels.getOrDefault(frame.target(), Map.of()).forEach(locals::putIfAbsent);
+        // The slots of variables that are out of scope are reused for unrelated ones.
         int liveSlots = OperandStack.slots(frame.locals()).size();
         locals.keySet().removeIf(slot -> slot >= liveSlots);
     }
 
     @CanIgnoreReturnValue
-    private List<NumberKind> jumpTo(Label label) { localsAtLabels.putIfAbsent(label, Map.copyOf(locals));
+    private List<NumberKind> jumpTo(Label label) {
+        localsAtLabels.putIfAbsent(label, Map.copyOf(locals));
         var mergedStack = stacksAtLabels.computeIfAbsent(label, _ -> List.copyOf(stack));
         Streams.forEachPair(mergedStack.stream(), stack.stream(), NumberKind::merge);
         return mergedStack;

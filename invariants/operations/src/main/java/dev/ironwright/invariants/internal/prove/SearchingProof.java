@@ -57,7 +57,7 @@ record SearchingProof(Loaded model) implements LemmaCompiler {
         var subject = stripped.orElse(model);
         var strategy =
                 new ProofRequest.Strategy(
-                        Optional.of(List.of()), false, false, request.strategy().searches());
+                        Optional.of(List.of()), false, request.strategy().searches());
         var proof =
                 Prover.proveWithSearch(
                         subject,

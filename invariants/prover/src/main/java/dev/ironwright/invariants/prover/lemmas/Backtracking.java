@@ -1,16 +1,17 @@
 package dev.ironwright.invariants.prover.lemmas;
 
-import java.util.Optional;
-import dev.ironwright.invariants.induction.learner.State;
+import dev.ironwright.invariants.induction.learner.Datum;
 import dev.ironwright.invariants.induction.learner.Lemma;
-import java.util.function.Predicate;
-import java.util.Set;
+import dev.ironwright.invariants.induction.learner.State;
 import dev.ironwright.invariants.induction.learner.Variable;
+
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Comparator;
-import dev.ironwright.invariants.induction.learner.Datum;
-import java.util.HashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /// Sets aside the lemmas whose obligations need many costly ones. Such a lemma is usually false in
 /// a state that no walk has found. It returns, with more patience, if nothing cheaper replaces it.
@@ -27,21 +28,36 @@ final class Backtracking {
 
     /// Records that a lemma needs another. Returns true if the first is now set aside.
     boolean retreatsFrom(Lemma lemma, Lemma premise) {
-        int effort = efforts.merge(lemma, Math.max(0, costOf(premise) - ORDINARY_COST), Integer::sum);
+        int effort =
+                efforts.merge(lemma, Math.max(0, costOf(premise) - ORDINARY_COST), Integer::sum);
         int round = retreatCounts.getOrDefault(lemma, 0) + 1;
-        if (effort <= PATIENCE * round * round) { return false; }
-        setAside(lemma); return true; }
+        if (effort <= PATIENCE * round * round) {
+            return false;
+        }
+        setAside(lemma);
+        return true;
+    }
 
- void setAside(Lemma lemma) { retreatCounts.merge(lemma, 1, Integer::sum); reserve.add(lemma); }
+    void setAside(Lemma lemma) {
+        retreatCounts.merge(lemma, 1, Integer::sum);
+        reserve.add(lemma);
+    }
 
-    private int costOf(Lemma lemma) { return lemma.cost() + PENALTY * retreatCounts.getOrDefault(lemma, 0); }
+    private int costOf(Lemma lemma) {
+        return lemma.cost() + PENALTY * retreatCounts.getOrDefault(lemma, 0);
+    }
 
     /// Takes the cheapest lemma out of the reserve that excludes a state, unless a rival is cheaper.
     Optional<Lemma> takeAgainst(State state, Optional<Lemma> rival, Predicate<Lemma> isPlausible) {
         reserve.removeIf(isPlausible.negate());
-        var cheapest = reserve.stream().filter(it -> it.violation().holds(new Datum[Variable.SLOT_COUNT], state))
-                .min(Comparator.comparingInt(this::costOf))
-                .filter(it -> rival.isEmpty() || costOf(it) <= rival.get().cost() || rival.get().conditions().containsAll(it.conditions()));
+        var cheapest =
+                reserve.stream()
+                        .filter(it -> it.violation().holds(new Datum[Variable.SLOT_COUNT], state))
+                        .min(Comparator.comparingInt(this::costOf))
+                        .filter(it ->
+                                rival.isEmpty()
+                                        || costOf(it) <= rival.get().cost()
+                                        || rival.get().conditions().containsAll(it.conditions()));
         cheapest.ifPresent(reserve::remove);
         return cheapest;
     }

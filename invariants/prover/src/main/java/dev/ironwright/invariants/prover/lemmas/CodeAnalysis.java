@@ -1,7 +1,5 @@
 package dev.ironwright.invariants.prover.lemmas;
 
-import java.util.stream.Stream;
-
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 
@@ -31,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Reads hints for the learner from the formulas of a model's steps and claims.
 final class CodeAnalysis {
@@ -83,12 +82,17 @@ final class CodeAnalysis {
             rangesByVariable.put(operands.getFirst(), operands.getLast());
         }
         if (term.is(Operator.LESS) && operands.stream().noneMatch(Term::isNumber)) {
-            operands.stream().flatMap(CodeAnalysis::casesOf).map(CodeAnalysis::fieldOf).forEach(orderedFields::add);
+            operands.stream()
+                    .flatMap(CodeAnalysis::casesOf)
+                    .map(CodeAnalysis::fieldOf)
+                    .forEach(orderedFields::add);
         }
         if (ARITHMETIC.contains(term.operator())
                 || term.is(Operator.EQUAL)
                         && !operands.stream().allMatch(CodeAnalysis::mayBeHost)) {
-            operands.stream().flatMap(CodeAnalysis::casesOf).forEach(it -> symmetricSizes.remove(rangesByVariable.get(it)));
+            operands.stream()
+                    .flatMap(CodeAnalysis::casesOf)
+                    .forEach(it -> symmetricSizes.remove(rangesByVariable.get(it)));
         }
         if (term.name().equals(ModuloAxioms.FUNCTION) || term.is(Operator.FLOOR_MOD)) {
             moduli.add(operands.getLast());
@@ -100,10 +104,18 @@ final class CodeAnalysis {
         }
     }
 
-    private static Stream<Term> casesOf(Term term) { return term.is(Operator.CONDITIONAL) ? term.arguments().stream().skip(1).flatMap(CodeAnalysis::casesOf) : Stream.of(term); }
+    private static Stream<Term> casesOf(Term term) {
+        return term.is(Operator.CONDITIONAL)
+                ? term.arguments().stream().skip(1).flatMap(CodeAnalysis::casesOf)
+                : Stream.of(term);
+    }
 
     /// Returns the last field of a function's path, which may be followed by `.length`.
-    private static String fieldOf(Term term) { return term.name().replaceFirst("\\.(each|values)$", "").replaceFirst(".*[.!](?!length$)", ""); }
+    private static String fieldOf(Term term) {
+        return term.name()
+                .replaceFirst("\\.(each|values)$", "")
+                .replaceFirst(".*[.!](?!length$)", "");
+    }
 
     private static boolean mayBeHost(Term index) {
         return index.is(Operator.CONDITIONAL)

@@ -1,12 +1,5 @@
 package dev.ironwright.invariants.prover.lemmas;
 
-import java.util.Optional;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.function.Supplier;
-
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.learner.Datum;
@@ -15,24 +8,32 @@ import dev.ironwright.invariants.prover.validation.ModelSizes.SizedInstance;
 import dev.ironwright.invariants.prover.validation.Samples;
 import dev.ironwright.protocols.Values;
 
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Supplies a search with sampled states, and tests the claims in some of them.
 final class LemmaSampler {
     private static final int FIRST_SAMPLES = 45_000;
-    private static final int PLAIN_WALKS = 300; private static final int RESTART_LENGTH = 16;
+    private static final int PLAIN_WALKS = 300;
+    private static final int RESTART_LENGTH = 16;
     private static final int MAX_LENGTH = 90;
     private static final int STATES_PER_CLAIM_TEST = 48;
 
     private final LemmaProblem problem;
     private final StateTable table;
     private final SplittableRandom random;
-    private final Walks walks; private final RareStates rareStates; private final Set<State> novelStates = new HashSet<>();
+    private final Walks walks;
+    private final RareStates rareStates;
+    private final Set<State> novelStates = new HashSet<>();
     private final SampleSizes sizes;
     private final Consumer<SizedInstance> onViolation;
     private final Map<Datum, Predicate<GlobalState>> claimTests = new HashMap<>();
@@ -48,7 +49,12 @@ final class LemmaSampler {
         var minimal = problem.sizes().minimal();
         rareStates = new RareStates(table.sorts(), problem.system().model());
         for (int i = 0; i < PLAIN_WALKS; i++) {
-            sample(i % 3 == 0 ? sizes.all().get(i / 3 % 5 / 2) : i % 9 == 1 && !minimal.isEmpty() ? walks.steps().any(minimal) : anySize());
+            sample(
+                    i % 3 == 0
+                            ? sizes.all().get(i / 3 % 5 / 2)
+                            : i % 9 == 1 && !minimal.isEmpty()
+                                    ? walks.steps().any(minimal)
+                                    : anySize());
         }
         // A simple model soon stops showing new situations.
         int knownCount = 0;
@@ -56,9 +62,8 @@ final class LemmaSampler {
             knownCount = novelStates.size();
             sampleMore(PLAIN_WALKS);
         }
-        T.mark("novel " + novelStates.size());
         // The learner tries the samples in order.
-        
+
         walks.samples().sort(Comparator.comparing(it -> !novelStates.contains(it)));
     }
 
@@ -81,17 +86,30 @@ final class LemmaSampler {
     void sampleMore(int walkCount) {
         for (int i = 0; i < walkCount; i++) {
             var start = i % 8 == 0 ? Optional.<State>empty() : rareStates.choose(random);
-            start.ifPresentOrElse(it -> examine(() -> walks.walk(it.earlier(random.nextBoolean() ? 0 : random.nextInt(RESTART_LENGTH)), RESTART_LENGTH)), () -> sample(anySize()));
+            start.ifPresentOrElse(
+                    it ->
+                            examine(() ->
+                                    walks.walk(
+                                            it.earlier(
+                                                    random.nextBoolean()
+                                                            ? 0
+                                                            : random.nextInt(RESTART_LENGTH)),
+                                            RESTART_LENGTH)),
+                    () -> sample(anySize()));
         }
     }
 
-    void sample(SizedInstance size) { examine(() -> walks.walk(size, random.nextInt(MAX_LENGTH / 3, MAX_LENGTH))); }
+    void sample(SizedInstance size) {
+        examine(() -> walks.walk(size, random.nextInt(MAX_LENGTH / 3, MAX_LENGTH)));
+    }
 
     private void examine(Supplier<State> walk) {
         int start = walks.samples().size();
-        var last = T.t("walk", () -> walk.get());
+        var last = walk.get();
         var size = table.sizeOf(last);
-        T.r("novelty", () -> novelStates.addAll(Values.filter(walks.samples().subList(start, walks.samples().size()), rareStates::add)));
+        novelStates.addAll(
+                Values.filter(
+                        walks.samples().subList(start, walks.samples().size()), rareStates::add));
         var claims =
                 problem.claims().stream()
                         .filter(it -> it.isRequired() && it.claim().isStateInvariant())
@@ -101,7 +119,7 @@ final class LemmaSampler {
         for (int i = walks.samples().size() - 1; i >= start; i -= STATES_PER_CLAIM_TEST) {
             Work.QUERY_EVALUATION.charge(1);
             var state = table.decode(walks.samples().get(i));
-            if (!T.t("claims", () -> test.test(state))) {
+            if (!test.test(state)) {
                 onViolation.accept(size);
                 throw new SearchFailedException(
                         "a claim is false in a random execution that ignores constraints, fault"
@@ -120,10 +138,16 @@ final class LemmaSampler {
 
     /// Returns the scopes, in the order in which they are searched. The open ones keep lemmas from
     /// relying on the sampled values.
-    List<Scope> scopes() { var small = new ScopeDomains.Extent(4, 2, false);
-      return List.of(scope(sizes.deeper(), small), scope(sizes.wider(), small), scope(sizes.deeper(), new ScopeDomains.Extent(5, 2, true)), scope(sizes.largest(), new ScopeDomains.Extent(7, 4, true))); }
+    List<Scope> scopes() {
+        var small = new ScopeDomains.Extent(4, 2, false);
+        return List.of(
+                scope(sizes.deeper(), small),
+                scope(sizes.wider(), small),
+                scope(sizes.deeper(), new ScopeDomains.Extent(5, 2, true)),
+                scope(sizes.largest(), new ScopeDomains.Extent(7, 4, true)));
+    }
 
- private Scope scope(SizedInstance size, ScopeDomains.Extent extent) {
+    private Scope scope(SizedInstance size, ScopeDomains.Extent extent) {
         var bounds = table.datumOf(size.instance().bounds());
         var samples = Values.filter(walks.samples(), it -> it.bounds().equals(bounds));
         return new Scope(

@@ -23,9 +23,7 @@ import dev.ironwright.protocols.model.MistakeException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -46,10 +44,11 @@ public final class LemmaSearch {
     private final ProofGraph graph;
     private final LemmaSampler sampler;
     private final List<Scope> scopes;
-    private final Set<Term> symmetricSizes;
-    private final Learner learner; private final Set<String> refutedGuesses = new HashSet<>(); private final Backtracking backtracking = new Backtracking();
+    private final PremiseChoice choice;
+    private final Learner learner;
+    private final Set<String> refutedGuesses = new HashSet<>();
+    private final Backtracking backtracking = new Backtracking();
     private final CounterexampleReader reader;
-    private final Set<Node> triedImplications = new HashSet<>();
     private Optional<ProofFindings.Failure> obstacle = Optional.empty();
     private int counterexampleCount;
 
@@ -63,8 +62,11 @@ public final class LemmaSearch {
         this.problem = problem;
         this.progressListener = progressListener;
         progressListener.accept("searching for lemmas: sampling states");
-        T.mark("start");
-        if (new ProofGraph(problem, refutedGuesses).modelFormulas().stream().mapToLong(Term::size).sum() > MAX_FORMULA_SIZE) { throw new SearchFailedException("the model is too large for the search"); }
+        if (new ProofGraph(problem, refutedGuesses)
+                        .modelFormulas().stream().mapToLong(Term::size).sum()
+                > MAX_FORMULA_SIZE) {
+            throw new SearchFailedException("the model is too large for the search");
+        }
         sampler = new LemmaSampler(problem, onViolation);
         scopes = sampler.scopes();
         graph = graphWithTrueRoles(problem, scopes.getFirst(), refutedGuesses);
@@ -78,7 +80,9 @@ public final class LemmaSearch {
                         sampler.walks().samples());
         var analysis =
                 new CodeAnalysis(system.layout().roles(), vocabulary, scopes.getFirst(), formulas);
-        symmetricSizes = analysis.symmetricSizes();
+        choice =
+                new PremiseChoice(
+                        graph, scopes, problem.model().assumptions(), analysis.symmetricSizes());
         var hints =
                 analysis.hints(
                         sampler.table(),
@@ -97,19 +101,30 @@ public final class LemmaSearch {
             }
         }
         learner = new Learner(vocabulary, hints, sampler::sampleNear);
- ProofGraph.obligationsOf(graph.goals()).forEach(it -> it.avoidsChains = it.node.property.isPresent() && learner.hasBallots());
+        ProofGraph.obligationsOf(graph.goals())
+                .forEach(it ->
+                        it.avoidsChains = it.node.property.isPresent() && learner.hasBallots());
         reader =
                 new CounterexampleReader(
                         problem.model(), problem.sizes(), graph.state(), List.of(), Set.of());
-        T.mark("sampled");
     }
 
     /// The symbolic state depends on the guessed roles, so they are settled first.
-    private static ProofGraph graphWithTrueRoles(LemmaProblem problem, Scope scope, Set<String> refuted) {
+    private static ProofGraph graphWithTrueRoles(
+            LemmaProblem problem, Scope scope, Set<String> refuted) {
         while (true) {
             var graph = new ProofGraph(problem, refuted);
             var roles = Values.filter(graph.candidates(), Node::statesRole);
-            var failed = ProofGraph.obligationsOf(roles).filter(it -> new PremiseSearch(it, scope, problem.model().assumptions(), Set.of()).among(List.of(), graph.candidates()).isEmpty());
+            var failed =
+                    ProofGraph.obligationsOf(roles)
+                            .filter(it ->
+                                    new PremiseSearch(
+                                                    it,
+                                                    scope,
+                                                    problem.model().assumptions(),
+                                                    Set.of())
+                                            .among(List.of(), graph.candidates())
+                                            .isEmpty());
             if (!refuted.addAll(failed.map(it -> it.node.toString()).toList())) {
                 roles.forEach(it -> it.obligations.clear());
                 return graph;
@@ -118,7 +133,9 @@ public final class LemmaSearch {
     }
 
     /// Returns the names of the guesses that are not inductive, which the prover need not attempt.
-    public Set<String> refutedGuesses() { return Set.copyOf(refutedGuesses); }
+    public Set<String> refutedGuesses() {
+        return Set.copyOf(refutedGuesses);
+    }
 
     /// Returns a step that breaks a claim from a state that no lemma excludes, once one is known.
     public Optional<ProofFindings.Failure> obstacle() {
@@ -129,13 +146,12 @@ public final class LemmaSearch {
     public ProofSource complete() {
         settleGuesses();
         close(1);
-        T.mark("closed");
-        preferImplications();
-        prune();
+        progressListener.accept(
+                "searching for lemmas: simplifying them, and trying larger instances");
+        choice.preferImplications();
+        choice.prune();
         close(scopes.size());
-        T.mark("closed all, " + counterexampleCount + " cex " + sampler.walks().samples().size());
-        prune();
-        T.mark("pruned");
+        choice.prune();
         return new ProofSource(problem, graph.goals());
     }
 
@@ -152,7 +168,7 @@ public final class LemmaSearch {
     public ProofSource settledLemmas() {
         Predicate<Node> isSettled =
                 node ->
-                        ProofGraph.obligationsOf(ProofGraph.withPremises(List.of(node), _ -> true))
+                        ProofGraph.obligationsOf(ProofGraph.withPremises(List.of(node)))
                                 .allMatch(it -> it.passedCount == scopes.size() && !it.isAbandoned);
         var roots =
                 Values.filter(
@@ -163,12 +179,12 @@ public final class LemmaSearch {
         return new ProofSource(problem, roots);
     }
 
-    ProofGraph graph() {
-        return graph;
+    PremiseChoice choice() {
+        return choice;
     }
 
-    private PremiseSearch searchIn(Scope scope, Obligation obligation) {
-        return new PremiseSearch(obligation, scope, problem.model().assumptions(), symmetricSizes);
+    ProofGraph graph() {
+        return graph;
     }
 
     /// Withdraws the guesses that the prover would drop, before anything rests on them.
@@ -211,94 +227,20 @@ public final class LemmaSearch {
     }
 
     private void advance(Obligation obligation, List<Node> candidates) {
-        if (isTooHard(obligation, obligation.passedCount)) { obligation.passedCount++; return; }
- var search = searchIn(scopes.get(obligation.passedCount), obligation);
+        if (choice.isTooHard(obligation, obligation.passedCount)) {
+            obligation.passedCount++;
+            return;
+        }
+        var search = choice.searchIn(scopes.get(obligation.passedCount), obligation);
         var premises =
                 search.find(
                         obligation.premises,
                         candidates,
                         Optional.of(it -> learnFrom(obligation, it)));
-        if (premises.isPresent()
-                && !T.t("retest", () -> withdrawFalse(premises.get(), learner::holdsInAllStates))) {
+        if (premises.isPresent() && !withdrawFalse(premises.get(), learner::holdsInAllStates)) {
             obligation.premises = premises.get();
             obligation.passedCount++;
         }
-    }
-
-    /// The last scope is too large for arguments about quorums.
-    private boolean isTooHard(Obligation obligation, int scopeIndex) { return scopeIndex == scopes.size() - 1 && (obligation.node.isGuess() || obligation.keepsPremises || graph.candidates().stream().anyMatch(Node::counts)); }
-
-    /// Z3 compares quorums more easily in one state than across a step.
-    private void preferImplications() {
-        for (var goal :
-                Values.filter(
-                        graph.goals(),
-                        it ->
-                                graph.candidates().contains(it)
-                                        && it.declaredPremises.isEmpty()
-                                        && !it.isImplied())) {
-            boolean impliesAnother =
-                    graph.candidates().stream()
-                            .anyMatch(it -> it.isImplied() && it.premises().contains(goal));
-            if (!impliesAnother
-                    && triedImplications.add(goal)
-                    && goal.premises().stream().anyMatch(Node::counts)) {
-                var implication = goal.implication(); implication.avoidsChains = true;
-                searchIn(scopes.getFirst(), implication)
-                        .among(List.of(), neededCandidates())
-                        .ifPresent(premises -> {
-                            implication.premises = premises;
-                            implication.passedCount = 1;
-                            goal.useOnly(implication);
-                        });
-            }
-        }
-    }
-
-    /// Returns the candidates on which the goals rest, and the settled guesses, best first.
-    List<Node> neededCandidates() {
-        var needed = graph.needed();
-        return graph.candidates().stream()
-                .filter(it -> needed.contains(it) || !it.mayUseLemmas())
-                .sorted(Comparator.comparingInt(it -> it.burden))
-                .toList();
-    }
-
-    /// Drops each lemma that the other needed ones can replace.
-    private void prune() {
-        progressListener.accept("searching for lemmas: removing redundant ones");
-        for (var lemma : Values.filter(neededCandidates(), it -> it.lemma.isPresent()).reversed()) {
-            var users =
-                    ProofGraph.obligationsOf(graph.needed())
-                            .filter(it -> it.premises.contains(lemma))
-                            .toList();
-            if (users.stream().noneMatch(it -> it.keepsPremises)) {
-                var replacements = replacementsFor(lemma, users, neededCandidates());
-                if (replacements.entrySet().stream().allMatch(it -> countingCount(it.getValue()) <= countingCount(it.getKey().premises))) {
-                    replacements.forEach((obligation, premises) -> obligation.premises = premises);
-                } } } }
-
-    /// Z3 finds one argument about quorums quickly, but rarely two at once.
-    private static long countingCount(List<Node> premises) { return premises.stream().filter(Node::counts).count(); }
-
-    /// Returns other premises for all of the obligations, or for none.
-    Map<Obligation, List<Node>> replacementsFor(
-            Node lemma, List<Obligation> users, List<Node> candidates) { var others = Values.filter(candidates, it -> !it.equals(lemma));
-        var replacements = new LinkedHashMap<Obligation, List<Node>>();
-        users.forEach(
-                user -> replacements.put(user, Values.filter(user.premises, others::contains)));
-        int count =
-                users.stream().mapToInt(it -> it.passedCount - (isTooHard(it, it.passedCount - 1) ? 1 : 0)).max().orElse(0);
-        for (var scope : scopes.subList(0, count)) {
-            for (var entry : replacements.entrySet()) {
-                var premises = searchIn(scope, entry.getKey()).among(entry.getValue(), others);
-                if (premises.isEmpty()) {
-                    return Map.of();
-                }
-                entry.setValue(premises.get());
-            }
-        }
-        return replacements;
     }
 
     /// Withdraws the lemmas that fail a test, and returns true if there are any.
@@ -326,35 +268,19 @@ public final class LemmaSearch {
         var state =
                 size.filter(_ -> !obligation.isInitiation()).flatMap(it -> decode(it, solution));
         var lemma = state.flatMap(it -> exclude(it, obligation.avoidsChains));
- if (obligation.avoidsChains && lemma.isEmpty()) { obligation.avoidsChains = false; return Optional.empty(); }
-        if (lemma.isPresent() && node.lemma.isPresent() && backtracking.retreatsFrom(node.lemma.get(), lemma.get().lemma.orElseThrow())) {
-            T.log(() -> "  R " + node);
+        if (obligation.avoidsChains && lemma.isEmpty()) {
+            obligation.avoidsChains = false;
+            return Optional.empty();
+        }
+        if (lemma.isPresent()
+                && node.lemma.isPresent()
+                && backtracking.retreatsFrom(node.lemma.get(), lemma.get().lemma.orElseThrow())) {
             giveUp(node);
             return Optional.empty();
         }
         if (lemma.isPresent()) {
-            T.log(() ->
-                    "  + "
-                            + lemma.get().lemma.get().cost()
-                            + " "
-                            + lemma.get()
-                            + "  <- "
-                            + obligation.step
-                            + "/"
-                            + node.lemma.map(Lemma::cost).orElse(0)
-                            + "@"
-                            + obligation.passedCount);
             return lemma;
         }
-        T.log(() ->
-                "  ! "
-                        + obligation.step
-                        + "@"
-                        + obligation.passedCount
-                        + " / "
-                        + node
-                        + "\n      "
-                        + state);
         if (graph.goals().contains(node) && !isImpliedBySearch(node)) {
             var open =
                     new OpenObligation(
@@ -393,16 +319,20 @@ public final class LemmaSearch {
                 "searching for lemmas: %s in use, counterexample %s"
                         .formatted(count, ++counterexampleCount));
         while (true) {
-            var fresh = T.t("learn", () -> avoidsChains ? learner.excludeDirectly(state) : learner.exclude(state));
- if (fresh.isPresent() && !T.t("retest", () -> learner.holdsInAllStates(fresh.get()))) { continue; }
- var lemma = backtracking.takeAgainst(state, fresh, learner::holdsInAllStates).or(() -> fresh);
+            var fresh = avoidsChains ? learner.excludeDirectly(state) : learner.exclude(state);
+            if (fresh.isPresent() && !learner.holdsInAllStates(fresh.get())) {
+                continue;
+            }
+            var lemma =
+                    backtracking
+                            .takeAgainst(state, fresh, learner::holdsInAllStates)
+                            .or(() -> fresh);
             try {
                 // An opaque method can have another result in the solver's state than in Java.
                 if (lemma.isEmpty()
                         || graph.candidates().stream().noneMatch(it -> it.lemma.equals(lemma))) {
                     return lemma.map(it -> graph.add(new LemmaFormula(it, problem.system())));
                 }
-                T.log(() -> " ## DISAGREE " + lemma + state);
             } catch (UnsupportedConstructException _) {
                 lemma.orElseThrow().violation().helperMethods().forEach(HelperMethod::reject);
             }
@@ -424,9 +354,12 @@ public final class LemmaSearch {
         return node.isImplied() && node.declaredPremises.isEmpty();
     }
 
-    void setAside(Node node) { node.lemma.ifPresent(backtracking::setAside); giveUp(node); }
+    void setAside(Node node) {
+        node.lemma.ifPresent(backtracking::setAside);
+        giveUp(node);
+    }
 
- /// Tries induction instead of an implication, or else withdraws a candidate for good.
+    /// Tries induction instead of an implication, or else withdraws a candidate for good.
     void giveUp(Node node) {
         if (isImpliedBySearch(node)) {
             node.useInduction();

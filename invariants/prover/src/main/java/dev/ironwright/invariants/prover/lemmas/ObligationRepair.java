@@ -38,8 +38,11 @@ public record ObligationRepair(
                     !isCurrent
                             || excludeCounterexamples(obligation)
                             || proof.hasLemmas()
-                                    && (breakChains(obligation) || changePremises(obligation) || avoid(obligation));
-            obligation.isRepaired = true; obligation.keepsPremises = true;
+                                    && (breakChains(obligation)
+                                            || changePremises(obligation)
+                                            || avoid(obligation));
+            obligation.isRepaired = true;
+            obligation.keepsPremises = true;
         }
         return hasChanged;
     }
@@ -48,7 +51,7 @@ public record ObligationRepair(
         var nodes =
                 new LinkedHashSet<>(
                         Values.filter(
-                                search.neededCandidates(),
+                                search.graph().neededCandidates(),
                                 it -> it.isGuess() && obligation.mayAssume(it)));
         nodes.addAll(
                 obligation.assumesOwnNode() ? Values.append(premises, obligation.node) : premises);
@@ -72,7 +75,6 @@ public record ObligationRepair(
             finder.visitSmallModel(
                     query,
                     solution -> {
-                        T.log(() -> " ## z3 model");
                         answers.add(
                                 search.sampleBoundsOf(solution)
                                         ? Optional.empty()
@@ -87,14 +89,19 @@ public record ObligationRepair(
     }
 
     private Optional<Node> premiseAgainst(Obligation obligation, Interpretation solution) {
-        return Values.concat(search.neededCandidates(), search.graph().candidates()).stream()
+        return Values.concat(search.graph().neededCandidates(), search.graph().candidates())
+                .stream()
                 .filter(it -> obligation.mayAssume(it) && !solution.satisfies(it.formula))
                 .findFirst()
                 .or(() -> search.learnFrom(obligation, solution));
     }
 
     private static boolean breakChains(Obligation obligation) {
-        if (obligation.isRepaired || obligation.premises.stream().noneMatch(Node::canFormChain) || obligation.node.counts()) { return false; }
+        if (obligation.isRepaired
+                || obligation.premises.stream().noneMatch(Node::canFormChain)
+                || obligation.node.counts()) {
+            return false;
+        }
         obligation.avoidsChains = true;
         obligation.premises = List.of();
         obligation.passedCount = 0;
@@ -106,14 +113,36 @@ public record ObligationRepair(
         if (obligation.isRepaired) {
             return false;
         }
-        var candidates = search.graph().candidates().stream().filter(it -> !it.counts() || obligation.premises.contains(it)).sorted(Comparator.comparingInt(it -> it.burden)).toList();
- var alternatives = new ArrayList<List<Node>>();
+        var candidates =
+                search.graph().candidates().stream()
+                        .filter(it -> !it.counts() || obligation.premises.contains(it))
+                        .sorted(Comparator.comparingInt(it -> it.burden))
+                        .toList();
+        var alternatives = new ArrayList<List<Node>>();
         for (var premise : Values.filter(obligation.premises, Node::counts)) {
-            alternatives.addAll(search.replacementsFor(premise, List.of(obligation), candidates).values());
+            alternatives.addAll(
+                    search.choice()
+                            .replacementsFor(premise, List.of(obligation), candidates)
+                            .values());
         }
-        
+
+        // A simple fact about one host or packet can spare Z3 a detour.
+        var simple =
+                Values.filter(
+                        search.graph().neededCandidates(),
+                        node ->
+                                obligation.mayAssume(node)
+                                        && !obligation.premises.contains(node)
+                                        && node.lemma
+                                                .filter(it ->
+                                                        it.variables().size() == 1
+                                                                && Condition.all(it.conditions())
+                                                                        .isLocal())
+                                                .isPresent());
+        if (!simple.isEmpty()) {
+            alternatives.addFirst(Values.concat(obligation.premises, simple));
+        }
         var proved = alternatives.stream().filter(it -> isProved(obligation, it)).findFirst();
-        T.log(() -> " ## other premises " + alternatives.size() + proved.isPresent());
         proved.ifPresent(it -> obligation.premises = it);
         return proved.isPresent();
     }
@@ -139,8 +168,17 @@ public record ObligationRepair(
     private boolean avoid(Obligation obligation) {
         var hardest =
                 LemmaSearch.isImpliedBySearch(obligation.node)
+                                || obligation.node.lemma.isPresent()
+                                        && (obligation.isRepaired || !obligation.node.counts())
                         ? Optional.of(obligation.node)
-                        : obligation.premises.stream().filter(it -> it.lemma.isPresent() && !it.counts()).max(Comparator.comparingInt(it -> it.burden)).or(() -> Values.prepend(obligation.node, obligation.premises).stream().filter(it -> it.lemma.isPresent()).findFirst());
+                        : obligation.premises.stream()
+                                .filter(it -> it.lemma.isPresent() && !it.counts())
+                                .max(Comparator.comparingInt(it -> it.burden))
+                                .or(() ->
+                                        Values.prepend(obligation.node, obligation.premises)
+                                                .stream()
+                                                .filter(it -> it.lemma.isPresent())
+                                                .findFirst());
         hardest.ifPresent(search::setAside);
         return hardest.isPresent();
     }

@@ -54,19 +54,10 @@ final class PremiseSearch {
         var solver = newSolver();
         var assumed = new ArrayList<>(start);
         while (true) {
-            var answer =
-                    solve(
-                            learner.isPresent() ? "solve" + obligation.passedCount : "prune",
-                            solver,
-                            assumed,
-                            conflictLimit(learner.isPresent()));
-            if (answer == Answer.UNKNOWN) { obligation.keepsPremises = true;
-                T.log(() ->
-                        "  ? "
-                                + obligation.step
-                                + obligation.passedCount
-                                + " / "
-                                + obligation.node);
+            var answer = solve(solver, assumed, conflictLimit(learner.isPresent()));
+
+            if (answer == Answer.UNKNOWN) {
+                obligation.keepsPremises = true;
                 return learner.map(
                         _ -> withoutIdlePremises(start, Values.filter(allowed, assumed::contains)));
             }
@@ -75,7 +66,9 @@ final class PremiseSearch {
                 return Optional.of(
                         isKnown
                                 ? start
-                                : minimized(solver, coreOf(solver, Values.filter(allowed, assumed::contains)),
+                                : minimized(
+                                        solver,
+                                        coreOf(solver, Values.filter(allowed, assumed::contains)),
                                         obligation.passedCount > 0 ? start : List.of()));
             }
             if (assumed.addAll(violated(allowed, PREMISES_PER_ROUND))) {
@@ -84,9 +77,12 @@ final class PremiseSearch {
             if (learner.isEmpty()) {
                 return Optional.empty();
             }
-            T.r("shrink", () -> solver.shrink(wiresOf(assumed), scope.state().presences()));
+            solver.shrink(wiresOf(assumed), scope.state().presences());
             if (!assumed.addAll(violated(allowed, PREMISES_PER_ROUND))) {
-                var lemma = learner.get().apply(scope.state().current());
+                var state = scope.state().current();
+                assert state.satisfies(obligation.violation())
+                        : "the circuit agrees with its formula";
+                var lemma = learner.get().apply(state);
                 if (lemma.isEmpty()) {
                     return Optional.empty();
                 }
@@ -96,14 +92,16 @@ final class PremiseSearch {
         }
     }
 
-    private int conflictLimit(boolean learns) { return learns ? (obligation.passedCount == 0 ? 4 : 2) * CONFLICTS : CONFLICTS; }
+    private int conflictLimit(boolean learns) {
+        return learns ? (obligation.passedCount == 0 ? 4 : 2) * CONFLICTS : CONFLICTS;
+    }
 
- private CircuitSolver newSolver() {
+    private CircuitSolver newSolver() {
         var solver = new CircuitSolver(scope.circuit());
         assumptions.forEach(it -> solver.require(scope.wire(it)));
-        T.r("load", () -> solver.require(goal));
+        solver.require(goal);
         if (obligation.assumesOwnNode()) {
-            T.r("load", () -> solver.require(obligation.node.wireIn(scope)));
+            solver.require(obligation.node.wireIn(scope));
         }
         return solver;
     }
@@ -112,9 +110,9 @@ final class PremiseSearch {
         return Values.map(nodes, it -> it.wireIn(scope));
     }
 
-    private Answer solve(String phase, CircuitSolver solver, List<Node> assumed, int maxConflicts) {
+    private Answer solve(CircuitSolver solver, List<Node> assumed, int maxConflicts) {
         HangGuard.checkDeadline();
-        return T.t(phase, () -> solver.solve(wiresOf(assumed), maxConflicts));
+        return solver.solve(wiresOf(assumed), maxConflicts);
     }
 
     private List<Node> violated(List<Node> nodes, int limit) {
@@ -136,8 +134,7 @@ final class PremiseSearch {
             for (var node : doubtful.reversed()) {
                 var rest = Values.filter(kept, it -> !it.equals(node));
                 if (kept.contains(node)
-                        && solve("core", solver, Values.concat(fixed, rest), CONFLICTS)
-                                == Answer.UNSAT) {
+                        && solve(solver, Values.concat(fixed, rest), CONFLICTS) == Answer.UNSAT) {
                     kept = coreOf(solver, rest);
                 }
             }
@@ -149,14 +146,13 @@ final class PremiseSearch {
     private List<Node> withoutIdlePremises(List<Node> start, List<Node> assumed) {
         var solver = newSolver();
         var kept = new ArrayList<>(start);
-        while (kept.size() < assumed.size()
-                && solve("idle", solver, kept, 2 * CONFLICTS) == Answer.SAT) {
+        while (kept.size() < assumed.size() && solve(solver, kept, 2 * CONFLICTS) == Answer.SAT) {
             var trial = new ArrayList<>(kept);
             do {
                 if (!trial.addAll(violated(assumed, 1))) {
                     return assumed;
                 }
-            } while (solve("idle", solver, trial, CONFLICTS / 2) == Answer.SAT);
+            } while (solve(solver, trial, CONFLICTS / 2) == Answer.SAT);
             kept.add(trial.getLast());
         }
         return kept;

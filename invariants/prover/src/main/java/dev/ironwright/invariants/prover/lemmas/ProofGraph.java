@@ -20,6 +20,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -93,21 +93,26 @@ final class ProofGraph {
             return property.filter(GuessedInvariant.class::isInstance).isPresent();
         }
 
-        boolean statesRole() { return property.orElse(null) instanceof GuessedInvariant guess && guess.role().isPresent(); }
+        boolean statesRole() {
+            return property.orElse(null) instanceof GuessedInvariant guess
+                    && guess.role().isPresent();
+        }
 
- boolean mayUseLemmas() {
+        boolean mayUseLemmas() {
             return !(property.orElse(null) instanceof GuessedInvariant guess)
                     || guess.mayNeedLemmas();
         }
 
-        boolean canFormChain() { return lemma.filter(Lemma::canFormChain).isPresent(); }
+        boolean canFormChain() {
+            return lemma.filter(Lemma::canFormChain).isPresent();
+        }
 
- boolean counts() {
+        boolean counts() {
             return Aggregates.occurIn(formula);
         }
 
         int wireIn(Scope scope) {
-            return wires.computeIfAbsent(scope, _ -> T.t("encode", () -> scope.wire(formula)));
+            return wires.computeIfAbsent(scope, _ -> scope.wire(formula));
         }
 
         List<Node> premises() {
@@ -135,18 +140,17 @@ final class ProofGraph {
         boolean isAbandoned;
 
         /// Whether it is too hard for its premises to be exchanged only to save a lemma.
- boolean keepsPremises;
+        boolean keepsPremises;
 
- /// Whether it may not assume lemmas that can form a chain.
- boolean avoidsChains;
+        /// Whether it may not assume lemmas that can form a chain.
+        boolean avoidsChains;
 
- /// Whether Z3 has failed on it.
- boolean isRepaired;
+        /// Whether Z3 has failed on it.
+        boolean isRepaired;
 
         private final Map<Scope, Integer> wires = new HashMap<>();
         private final Supplier<Term> violation =
-                Suppliers.memoize(
-                        () -> T.t("translate", () -> Failures.attempt(this::translate).result()));
+                Suppliers.memoize(() -> Failures.attempt(this::translate).result());
 
         private Obligation(Node node, String step) {
             this.node = node;
@@ -169,7 +173,9 @@ final class ProofGraph {
         boolean mayAssume(Node premise) {
             boolean isDeclared =
                     node.declaredPremises.filter(it -> it.contains(premise)).isPresent();
-            return !isInitiation() && !(avoidsChains && premise.canFormChain()) && !premise.equals(node)
+            return !isInitiation()
+                    && !(avoidsChains && premise.canFormChain())
+                    && !premise.equals(node)
                     && (premise.isGuess() || node.mayUseLemmas())
                     && (isDeclared || !(isImplication() && premise.isImplied()));
         }
@@ -199,30 +205,35 @@ final class ProofGraph {
         }
 
         int wireIn(Scope scope, Set<Term> symmetricSizes) {
-            violation(); // T
             return wires.computeIfAbsent(
                     scope,
                     _ ->
-                            T.t(
-                                    "encode",
-                                    () ->
-                                            scope.goal(
-                                                    violation(),
-                                                    assumesOwnNode() ? node.formula : Terms.TRUE,
-                                                    isInitiation() ? Set.of() : symmetricSizes)));
+                            scope.goal(
+                                    violation(),
+                                    assumesOwnNode() ? node.formula : Terms.TRUE,
+                                    isInitiation() ? Set.of() : symmetricSizes));
         }
     }
 
     private final LemmaProblem problem;
-    private final SymbolicState state; private final Set<String> refutedGuesses;
+    private final SymbolicState state;
+    private final Set<String> refutedGuesses;
     private final Map<String, Role> roles;
     private final Map<String, Cases<SymbolicState>> successors = new HashMap<>();
     private final List<Node> goals = new ArrayList<>();
     private final List<Node> candidates = new ArrayList<>();
 
     /// @param refutedGuesses the names of the guesses to leave out; the graph adds to them
- ProofGraph(LemmaProblem problem, Set<String> refutedGuesses) { this.problem = problem; this.refutedGuesses = refutedGuesses;
- var guesses = problem.guesses().stream().flatMap(group -> group.stream().filter(it -> !refutedGuesses.contains(it.name())).limit(1)).toList();
+    ProofGraph(LemmaProblem problem, Set<String> refutedGuesses) {
+        this.problem = problem;
+        this.refutedGuesses = refutedGuesses;
+        var guesses =
+                problem.guesses().stream()
+                        .flatMap(group ->
+                                group.stream()
+                                        .filter(it -> !refutedGuesses.contains(it.name()))
+                                        .limit(1))
+                        .toList();
         roles = GuessedInvariant.rolesByPath(guesses);
         state = problem.system().arbitraryState("", roles);
         guesses.forEach(this::add);
@@ -271,7 +282,6 @@ final class ProofGraph {
     /// Removes a candidate, and reopens the obligations that assume it.
     void withdraw(Node node) {
         assert !goals.contains(node);
-        T.log(() -> "  - " + node);
         candidates.remove(node);
         for (var user : Values.concat(candidates, goals)) {
             for (var obligation :
@@ -284,7 +294,11 @@ final class ProofGraph {
                 withdraw(user);
             }
         }
-        if (node.property.orElseThrow() instanceof GuessedInvariant guess) { if (!guess.mayNeedLemmas()) { refutedGuesses.add(guess.name()); } problem.guesses()
+        if (node.property.orElseThrow() instanceof GuessedInvariant guess) {
+            if (!guess.mayNeedLemmas()) {
+                refutedGuesses.add(guess.name());
+            }
+            problem.guesses()
                     .forEach(group ->
                             group.stream()
                                     .dropWhile(it -> !it.equals(guess))
@@ -296,17 +310,24 @@ final class ProofGraph {
 
     /// Returns the goals and everything on which they rest, nearest first.
     List<Node> needed() {
-        return withPremises(goals, _ -> true);
+        return withPremises(goals);
     }
 
-    /// Adds the premises of the selected nodes, transitively.
-    static List<Node> withPremises(List<Node> roots, Predicate<Node> isSelected) {
+    /// Returns the candidates on which the goals rest, and the settled guesses, best first.
+    List<Node> neededCandidates() {
+        var needed = needed();
+        return candidates.stream()
+                .filter(it -> needed.contains(it) || !it.mayUseLemmas())
+                .sorted(Comparator.comparingInt(it -> it.burden))
+                .toList();
+    }
+
+    /// Adds the premises of some nodes, transitively.
+    static List<Node> withPremises(List<Node> roots) {
         var seen = new LinkedHashSet<>(roots);
         var nodes = new ArrayList<>(seen);
         for (int i = 0; i < nodes.size(); i++) {
-            if (isSelected.test(nodes.get(i))) {
-                nodes.addAll(Values.filter(nodes.get(i).premises(), seen::add));
-            }
+            nodes.addAll(Values.filter(nodes.get(i).premises(), seen::add));
         }
         return nodes;
     }

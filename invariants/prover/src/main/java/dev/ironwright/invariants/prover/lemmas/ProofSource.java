@@ -36,7 +36,7 @@ public final class ProofSource {
 
     ProofSource(LemmaProblem problem, List<Node> roots) {
         this.problem = problem;
-        nodes = ProofGraph.withPremises(roots, _ -> true);
+        nodes = ProofGraph.withPremises(roots);
         for (var node : nodes) {
             node.lemma.ifPresent(it -> addToGroup(node, it));
             if (node.property.orElse(null) instanceof SymbolicClaim claim) {

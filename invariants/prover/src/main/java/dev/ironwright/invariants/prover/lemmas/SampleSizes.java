@@ -1,11 +1,10 @@
 package dev.ironwright.invariants.prover.lemmas;
 
-import dev.ironwright.invariants.prover.value.UnknownValues;
-
 import dev.ironwright.invariants.prover.validation.ModelSizes;
 import dev.ironwright.invariants.prover.validation.ModelSizes.SizedInstance;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.StatePaths;
+import dev.ironwright.invariants.prover.value.UnknownValues;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,8 @@ import java.util.function.Predicate;
 /// @param deeper the default roles, with slightly more data, such as a third ballot
 /// @param wider the same with one more host in each role
 /// @param largest has still more of both
-record SampleSizes(SizedInstance deeper, SizedInstance wider, SizedInstance largest, List<SizedInstance> all) {
+record SampleSizes(
+        SizedInstance deeper, SizedInstance wider, SizedInstance largest, List<SizedInstance> all) {
     private static final int COUNT = 24;
     private static final int ATTEMPTS = 200;
     private static final int SMALL = 3;
@@ -33,24 +33,23 @@ record SampleSizes(SizedInstance deeper, SizedInstance wider, SizedInstance larg
                                 .anyMatch(role ->
                                         role.size()
                                                 .anySubterm(it ->
-                                                        List.of(bound, StatePaths.length(bound)).contains(UnknownValues.readable(it.name()))));
-        var deeper =
-                eachChanged(
-                        sizes,
-                        sizes.base(),
-                        (name, value) ->
-                                switch (value) {
-                                    case Number it when isRole.test(name) ->
-                                            Math.min(
-                                                    it.longValue(),
-                                                    it.longValue() % 2 == 0 ? SMALL + 1 : SMALL);
-                                    case Number it ->
-                                            it.longValue() < SMALL
-                                                    ? it.longValue() + 1
-                                                    : it.longValue();
-                                    case List<?> it when it.size() == 1 -> longer(it);
-                                    default -> value;
-                                });
+                                                        List.of(bound, StatePaths.length(bound))
+                                                                .contains(
+                                                                        UnknownValues.readable(
+                                                                                it.name()))));
+        BiFunction<String, Object, Object> deepen =
+                (name, value) ->
+                        switch (value) {
+                            case Number it when isRole.test(name) ->
+                                    Math.min(
+                                            it.longValue(),
+                                            it.longValue() % 2 == 0 ? SMALL + 1 : SMALL);
+                            case Number it ->
+                                    it.longValue() < SMALL ? it.longValue() + 1 : it.longValue();
+                            case List<?> it when it.size() == 1 -> longer(it);
+                            default -> value;
+                        };
+        var deeper = eachChanged(sizes, eachChanged(sizes, sizes.base(), deepen), deepen);
         var wider =
                 eachChanged(
                         sizes,
@@ -58,14 +57,21 @@ record SampleSizes(SizedInstance deeper, SizedInstance wider, SizedInstance larg
                         (name, value) ->
                                 switch (value) {
                                     case Number it when isRole.test(name) -> it.longValue() + 1;
-                                    case List<?> it when it.size() < SMALL || isRole.test(name) -> longer(it);
+                                    case List<?> it when it.size() < SMALL || isRole.test(name) ->
+                                            longer(it);
                                     default -> value;
                                 });
-        var largest = eachChanged(sizes, wider, (name, value) -> switch (value) {
- case Number it -> it.longValue() + (isRole.test(name) ? 1 : 2);
- case List<?> it -> longer(it);
- default -> value; });
- var all = new ArrayList<>(List.of(deeper, wider, largest));
+        var largest =
+                eachChanged(
+                        sizes,
+                        wider,
+                        (name, value) ->
+                                switch (value) {
+                                    case Number it -> it.longValue() + (isRole.test(name) ? 1 : 2);
+                                    case List<?> it -> longer(it);
+                                    default -> value;
+                                });
+        var all = new ArrayList<>(List.of(deeper, wider, largest));
         for (int i = 0; i < ATTEMPTS && all.size() < COUNT; i++) {
             sizes.changed(
                             sizes.base(),
@@ -96,7 +102,10 @@ record SampleSizes(SizedInstance deeper, SizedInstance wider, SizedInstance larg
 
     private static List<Object> longer(List<?> list) {
         var result = new ArrayList<Object>(list);
-        if (!list.isEmpty() && list.getLast() instanceof Number) { result.add(list.stream().mapToLong(it -> ((Number) it).longValue()).max().orElseThrow() + 1);
+        if (!list.isEmpty() && list.getLast() instanceof Number) {
+            result.add(
+                    list.stream().mapToLong(it -> ((Number) it).longValue()).max().orElseThrow()
+                            + 1);
         } else if (!list.isEmpty() && list.getLast() instanceof String last) {
             result.add(last + "x");
         }

@@ -46,7 +46,8 @@ final class ScopeDomains {
 
     private final TransitionSystem system;
     private final SizedInstance size;
-    private final Extent extent; private final boolean isOpen;
+    private final Extent extent;
+    private final boolean isOpen;
     private final Map<String, List<Long>> scalars = new HashMap<>();
     private final Map<String, List<List<Long>>> relations = new HashMap<>();
 
@@ -55,7 +56,9 @@ final class ScopeDomains {
             SizedInstance size,
             List<Sort> sorts,
             List<State> samples,
-            Extent extent) { this.extent = extent; this.system = system;
+            Extent extent) {
+        this.extent = extent;
+        this.system = system;
         this.size = size;
         isOpen = extent.isOpen;
         for (var sort : sorts) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /// key of a small relation is the whole tuple. That of packets includes the sender, because shared
 /// rows would turn each argument about quorums into a pigeonhole problem.
 final class ScopeState {
-    private static final int MAX_TUPLES_PER_OWNER = Integer.getInteger("cells", 80);
+    private static final int MAX_TUPLES_PER_OWNER = 80;
     private static final int ROWS_PER_SENDER = 3;
     private static final int SENDER_COLUMNS = 2;
 
