@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--bugs …] [--seeded …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--bugs …] [--seeded …] [--lemmas …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
@@ -20,6 +20,7 @@
 # --lock        instead: the share of worker time under the tables' lock; further arguments are models, as for --caches
 # --bugs        instead: time to find deep bugs; further arguments go to deep-bugs.sh; 10 minutes
 # --seeded      instead: random search against uniform walks on the seeded bugs that match a pattern; 5 minutes
+# --lemmas      instead: proofs of models without lemmas; further arguments go to lemmas.sh; 30 minutes
 # --allocation  instead: JMH on the hot loop with the allocation profiler
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -50,6 +51,7 @@ while [ $# -gt 0 ]; do
   --caches) caches=yes && shift && break ;;
   --lock) lock=yes && shift && break ;;
   --bugs) shift && exec "$here/deep-bugs.sh" "$@" ;;
+  --lemmas) shift && exec "$here/lemmas.sh" "$@" ;;
   --seeded)
     shift && "$root/ironwright" list >/dev/null
     exec "$JAVA_HOME/bin/java" "@$root/.mvn/java.options" "@$root/.mvn/collector.options" -Xms256m \

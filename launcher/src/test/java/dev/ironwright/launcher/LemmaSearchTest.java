@@ -1,0 +1,93 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Proves the benchmark's models, which state only their safety claims.
+class LemmaSearchTest {
+    private static final Path MODELS = Path.of("benchmarks/models/lemmas");
+
+    /// Returns the names of the found lemmas.
+    private static List<String> prove(String model, String claim) {
+        var run =
+                Run.of(
+                        "prove",
+                        MODELS.resolve(model + ".java").toString(),
+                        "--property",
+                        claim,
+                        "--format",
+                        "json");
+        assertEquals("proved", run.json().get("verdict").getAsString(), run::out);
+        return run.json().getAsJsonObject("inference").getAsJsonArray("lemmas").asList().stream()
+                .map(it -> it.getAsJsonObject().get("name").getAsString())
+                .toList();
+    }
+
+    @Tag("integration")
+    @Test
+    void lemmasRelateSharedVariablesToTheVariantsOfASealedType() {
+        var names = prove("TicketLock", "Exclusion");
+        assertTrue(
+                names.stream().anyMatch(it -> it.contains("Serving") && it.contains("Ticket")),
+                names::toString);
+    }
+
+    @Tag("integration")
+    @Test
+    void lemmasThatDifferInAConstantAreMerged() {
+        var names = prove("ThreePhaseCommit", "Atomic");
+        assertTrue(names.stream().anyMatch(it -> it.contains("Neither")), names::toString);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "FencedLock, NoLostUpdate",
+        "ShardHandoff, OneOwner",
+        "RicartAgrawala, MutualExclusion",
+        "ChainReplication, Durable",
+        "Bracha, Consistent",
+        "Tickets, OneLeader",
+        "Synod, Agreement",
+        "Register, Fresh",
+        "MultiPaxos, Agreement"
+    })
+    void claimIsProvedWithFewLemmas(String model, String claim) {
+        var names = prove(model, claim);
+        assertTrue(!names.isEmpty() && names.size() <= 25, names::toString);
+    }
+
+    /// The first bug needs three ballots, and the second lies beyond every sample and scope.
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "Synod, .ballot > self.best, .ballot < self.best",
+        "FencedLock, write.token < self.fence, write.token < self.fence && write.token < 1000",
+        "RicartAgrawala, in.message().stamp != self.stamp, false"
+    })
+    void seededBugIsNotProved(String model, String code, String bug, @TempDir Path folder)
+            throws IOException {
+        var source = Files.readString(MODELS.resolve(model + ".java"));
+        assertTrue(source.contains(code));
+        var file = Files.writeString(folder.resolve(model + ".java"), source.replace(code, bug));
+
+        var run = Run.of("prove", file.toString(), "--format", "json");
+
+        assertTrue(
+                List.of("violated", "not-inductive")
+                        .contains(run.json().get("verdict").getAsString()),
+                run::out);
+        assertTrue(run.json().getAsJsonArray("proved").isEmpty());
+    }
+}
