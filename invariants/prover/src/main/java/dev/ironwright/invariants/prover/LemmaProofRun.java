@@ -155,7 +155,7 @@ final class LemmaProofRun {
                 throw new SearchFailedException(
                         source.hasLemmas()
                                 ? "even with the found lemmas, the solver did not prove that "
-                                        + open.getFirst().description()
+                                        + source.describe(open.getFirst())
                                 : "the model's own invariants suffice in small instances");
             }
         }
@@ -270,13 +270,14 @@ final class LemmaProofRun {
                                         .withLiveness(false)
                                         .withProperties(Values.map(lemmas, InferredLemma::name)));
                 if (report.isProved()) {
+                    search.get().findObstacleDespite(source);
                     failure =
                             failure.map(it ->
                                     new LemmaProof.Search(
                                             lemmas,
                                             attemptCount + 1,
                                             it.failureReason(),
-                                            it.obstacle()));
+                                            search.orElseThrow().obstacle()));
                     return;
                 }
                 report.findings().failures().forEach(it -> source.abandon(it.obligation()));

@@ -282,20 +282,10 @@ public final class LemmaSearch {
             return lemma;
         }
         if (graph.goals().contains(node) && !isImpliedBySearch(node)) {
-            var open =
-                    new OpenObligation(
-                            node.property.map(Property::name),
-                            Optional.of(obligation.step).filter(_ -> !obligation.isInitiation()));
-            var counterexample =
-                    state.flatMap(_ ->
-                            reader.replay(
-                                    solution,
-                                    size.orElseThrow(),
-                                    obligation.step,
-                                    open.claimName()));
-            obstacle = Optional.of(new ProofFindings.Failure(open, Answer.SAT, counterexample));
+            obstacle = Optional.of(failureOf(obligation, solution));
             throw new SearchFailedException(
-                    "no lemma of the supported forms shows that " + open.description());
+                    "no lemma of the supported forms shows that "
+                            + obstacle.get().obligation().description());
         }
         if (size.isPresent() && !node.isImplied()) {
             assumeReachable(
@@ -303,6 +293,36 @@ public final class LemmaSearch {
         }
         giveUp(node);
         return Optional.empty();
+    }
+
+    private ProofFindings.Failure failureOf(Obligation obligation, Interpretation solution) {
+        var step = Optional.of(obligation.step).filter(_ -> !obligation.isInitiation());
+        var open = new OpenObligation(obligation.node.property.map(Property::name), step);
+        var counterexample =
+                step.flatMap(_ -> reader.sizeOf(solution))
+                        .flatMap(it ->
+                                reader.replay(solution, it, obligation.step, open.claimName()));
+        return new ProofFindings.Failure(open, Answer.SAT, counterexample);
+    }
+
+    /// Unless an obstacle is known, looks for one that these proved lemmas do not exclude.
+    public void findObstacleDespite(ProofSource proved) {
+        var premises =
+                Values.filter(graph.candidates(), it -> it.lemma.isEmpty() || proved.contains(it));
+        Values.filter(graph.goals(), LemmaSearch::isImpliedBySearch).forEach(Node::useInduction);
+        for (var obligation : ProofGraph.obligationsOf(graph.goals()).toList()) {
+            if (obstacle.isEmpty()) {
+                obligation.avoidsChains = false;
+                choice.searchIn(scopes.getFirst(), obligation)
+                        .find(
+                                List.of(),
+                                premises,
+                                Optional.of(it -> {
+                                    obstacle = Optional.of(failureOf(obligation, it));
+                                    return Optional.empty();
+                                }));
+            }
+        }
     }
 
     private Optional<State> decode(SizedInstance size, Interpretation solution) {

@@ -46,9 +46,10 @@ final class PremiseChoice {
     void preferImplications() {
         for (var goal :
                 Values.filter(
-                        graph.goals(),
+                        graph.neededCandidates(),
                         it ->
-                                graph.candidates().contains(it)
+                                it.lemma.isEmpty()
+                                        && !it.isGuess()
                                         && it.declaredPremises.isEmpty()
                                         && !it.isImplied())) {
             boolean impliesAnother =

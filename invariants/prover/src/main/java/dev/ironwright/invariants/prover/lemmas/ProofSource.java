@@ -93,6 +93,19 @@ public final class ProofSource {
         return lemmas;
     }
 
+    boolean contains(Node node) {
+        return nodes.contains(node);
+    }
+
+    /// Returns an obligation as a clause, with the meaning of its lemma if that is a found one.
+    public String describe(OpenObligation open) {
+        var meanings =
+                lemmas().stream()
+                        .filter(it -> open.claimName().equals(Optional.of(it.name())))
+                        .map(it -> " (" + it.comment() + ")");
+        return open.description() + meanings.findFirst().orElse("");
+    }
+
     /// Keeps everything that rests on an obligation out of a partial result.
     public void abandon(OpenObligation open) {
         obligationsOf(open).forEach(it -> it.isAbandoned = true);
