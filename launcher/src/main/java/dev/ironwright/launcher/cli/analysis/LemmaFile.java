@@ -159,7 +159,7 @@ final class LemmaFile {
     /// Saves the source that was proved, and returns a sentence for the user.
     String save(ProofDocument document) throws IOException {
         if (!document.provesSafety()) {
-            return "No lemmas were saved, because the proof is incomplete.";
+            return "No lemmas were saved, because the claims are not proved.";
         }
         boolean replaces =
                 wasStripped
