@@ -89,5 +89,12 @@ class LemmaSearchTest {
                         .contains(run.json().get("verdict").getAsString()),
                 run::out);
         assertTrue(run.json().getAsJsonArray("proved").isEmpty());
+        if (model.equals("FencedLock")) {
+            var search = run.json().getAsJsonObject("inference");
+            assertTrue(
+                    !search.getAsJsonArray("lemmas").isEmpty()
+                            && search.get("obstacle").isJsonObject(),
+                    run::out);
+        }
     }
 }

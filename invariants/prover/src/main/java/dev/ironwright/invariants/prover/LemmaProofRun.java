@@ -10,6 +10,7 @@ import dev.ironwright.invariants.prover.lemmas.LemmaProblem;
 import dev.ironwright.invariants.prover.lemmas.LemmaSearch;
 import dev.ironwright.invariants.prover.lemmas.ObligationRepair;
 import dev.ironwright.invariants.prover.lemmas.SearchFailedException;
+import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.prover.solver.AnswerCache;
 import dev.ironwright.invariants.prover.solver.ObligationSolver;
 import dev.ironwright.invariants.prover.validation.Samples;
@@ -113,10 +114,17 @@ final class LemmaProofRun {
         failure =
                 Optional.of(
                         new LemmaProof.Search(
-                                List.of(),
-                                attemptCount,
-                                Optional.of(reason),
-                                search.flatMap(LemmaSearch::obstacle)));
+                                List.of(), attemptCount, Optional.of(reason), obstacle()));
+    }
+
+    private Optional<ProofFindings.Failure> obstacle() {
+        return search.flatMap(LemmaSearch::obstacle)
+                .map(it -> {
+                    var open =
+                            new OpenObligation(
+                                    it.obligation().claimName(), it.obligation().actionName());
+                    return new ProofFindings.Failure(open, Answer.SAT, it.counterexample());
+                });
     }
 
     private void alternate(SafetyRun safety, Samples samples, OpenObligation firstOpen) {
@@ -150,12 +158,14 @@ final class LemmaProofRun {
                     "searching for lemmas: another way to show that "
                             + open.getFirst().description());
             if (round == MAX_ATTEMPTS
-                    || Values.filter(open, it -> repair.repair(source, it)).isEmpty()) {
-                open.forEach(source::abandon);
+                    || Values.filter(open, it -> repair.repair(source, it.name())).isEmpty()) {
+                open.forEach(it -> source.abandon(it.name()));
+                var meaning = open.getFirst().claimName().flatMap(source::meaningOf);
                 throw new SearchFailedException(
                         source.hasLemmas()
                                 ? "even with the found lemmas, the solver did not prove that "
-                                        + source.describe(open.getFirst())
+                                        + open.getFirst().description()
+                                        + meaning.map(it -> " (" + it + ")").orElse("")
                                 : "the model's own invariants suffice in small instances");
             }
         }
@@ -196,7 +206,7 @@ final class LemmaProofRun {
         attemptCount++;
         var copy = compiler.compile(lemmas);
         var report = prove(copy, lemmas, requestFor(lemmas, Optional.empty()));
-        HangGuard.checkDeadline();
+
         var open = Values.map(report.findings().failures(), ProofFindings.Failure::obligation);
         if (report.isProved() || report.findings().safetyProof().isPresent()) {
             var emitted =
@@ -214,7 +224,10 @@ final class LemmaProofRun {
                                                     attemptCount,
                                                     Optional.empty(),
                                                     Optional.empty()))));
-        } else if (open.isEmpty()) {
+            return List.of();
+        }
+        HangGuard.checkDeadline();
+        if (open.isEmpty()) {
             throw new SearchFailedException(
                     "the prover's result for the found lemmas is " + report.outcome().label());
         }
@@ -277,10 +290,10 @@ final class LemmaProofRun {
                                             lemmas,
                                             attemptCount + 1,
                                             it.failureReason(),
-                                            search.orElseThrow().obstacle()));
+                                            obstacle()));
                     return;
                 }
-                report.findings().failures().forEach(it -> source.abandon(it.obligation()));
+                report.findings().failures().forEach(it -> source.abandon(it.obligation().name()));
             }
         } catch (RuntimeException | ProofRun.Stopped _) {
             // The failure has been explained already, and is reported without lemmas.

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.prover;
 import com.google.common.collect.Streams;
 
 import dev.ironwright.explorer.Verdict;
+import dev.ironwright.invariants.prover.lemmas.ObligationName;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.protocols.model.Mistake;
 
@@ -15,10 +16,14 @@ import java.util.Optional;
 public record OpenObligation(Optional<String> claimName, Optional<String> actionName) {
 
     /// Stands for the action in the obligation that a claim's lemmas imply it.
-    public static final String IMPLICATION = "(implication)";
+    public static final String IMPLICATION = ObligationName.IMPLICATION;
 
     /// Stands for the action in the obligation of a liveness claim.
     static final String LIVENESS = "(liveness)";
+
+    ObligationName name() {
+        return new ObligationName(claimName, actionName);
+    }
 
     public boolean isImplication() {
         return actionName.equals(Optional.of(IMPLICATION));

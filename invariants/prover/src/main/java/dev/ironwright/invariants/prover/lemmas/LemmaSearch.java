@@ -5,13 +5,10 @@ import dev.ironwright.invariants.induction.learner.Learner;
 import dev.ironwright.invariants.induction.learner.Lemma;
 import dev.ironwright.invariants.induction.learner.State;
 import dev.ironwright.invariants.induction.learner.Vocabulary;
-import dev.ironwright.invariants.prover.OpenObligation;
-import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.lemmas.ProofGraph.Node;
 import dev.ironwright.invariants.prover.lemmas.ProofGraph.Obligation;
 import dev.ironwright.invariants.prover.logic.Interpretation;
 import dev.ironwright.invariants.prover.logic.Term;
-import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.prover.system.Property;
 import dev.ironwright.invariants.prover.validation.CounterexampleReader;
 import dev.ironwright.invariants.prover.validation.ModelSizes.SizedInstance;
@@ -49,7 +46,7 @@ public final class LemmaSearch {
     private final Set<String> refutedGuesses = new HashSet<>();
     private final Backtracking backtracking = new Backtracking();
     private final CounterexampleReader reader;
-    private Optional<ProofFindings.Failure> obstacle = Optional.empty();
+    private Optional<Obstacle> obstacle = Optional.empty();
     private int counterexampleCount;
 
     /// Samples the model. Like the other methods, it may throw a [SearchFailedException].
@@ -138,7 +135,7 @@ public final class LemmaSearch {
     }
 
     /// Returns a step that breaks a claim from a state that no lemma excludes, once one is known.
-    public Optional<ProofFindings.Failure> obstacle() {
+    public Optional<Obstacle> obstacle() {
         return obstacle;
     }
 
@@ -282,10 +279,9 @@ public final class LemmaSearch {
             return lemma;
         }
         if (graph.goals().contains(node) && !isImpliedBySearch(node)) {
-            obstacle = Optional.of(failureOf(obligation, solution));
+            obstacle = Optional.of(obstacleOf(obligation, solution));
             throw new SearchFailedException(
-                    "no lemma of the supported forms shows that "
-                            + obstacle.get().obligation().description());
+                    "no lemma of the supported forms excludes a counterexample to induction");
         }
         if (size.isPresent() && !node.isImplied()) {
             assumeReachable(
@@ -295,14 +291,14 @@ public final class LemmaSearch {
         return Optional.empty();
     }
 
-    private ProofFindings.Failure failureOf(Obligation obligation, Interpretation solution) {
+    private Obstacle obstacleOf(Obligation obligation, Interpretation solution) {
         var step = Optional.of(obligation.step).filter(_ -> !obligation.isInitiation());
-        var open = new OpenObligation(obligation.node.property.map(Property::name), step);
+        var open = new ObligationName(obligation.node.property.map(Property::name), step);
         var counterexample =
                 step.flatMap(_ -> reader.sizeOf(solution))
                         .flatMap(it ->
                                 reader.replay(solution, it, obligation.step, open.claimName()));
-        return new ProofFindings.Failure(open, Answer.SAT, counterexample);
+        return new Obstacle(open, counterexample);
     }
 
     /// Unless an obstacle is known, looks for one that these proved lemmas do not exclude.
@@ -318,7 +314,7 @@ public final class LemmaSearch {
                                 List.of(),
                                 premises,
                                 Optional.of(it -> {
-                                    obstacle = Optional.of(failureOf(obligation, it));
+                                    obstacle = Optional.of(obstacleOf(obligation, it));
                                     return Optional.empty();
                                 }));
             }

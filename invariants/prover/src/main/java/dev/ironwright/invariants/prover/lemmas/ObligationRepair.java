@@ -3,7 +3,6 @@ package dev.ironwright.invariants.prover.lemmas;
 import dev.ironwright.invariants.induction.budget.HangGuard;
 import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.learner.Condition;
-import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.lemmas.ProofGraph.Node;
 import dev.ironwright.invariants.prover.lemmas.ProofGraph.Obligation;
 import dev.ironwright.invariants.prover.logic.Interpretation;
@@ -27,7 +26,7 @@ public record ObligationRepair(
     private static final int MAX_COUNTEREXAMPLES = 6;
 
     /// Changes the search so that it proposes another proof. Returns false if it cannot.
-    public boolean repair(ProofSource proof, OpenObligation open) {
+    public boolean repair(ProofSource proof, ObligationName open) {
         boolean hasChanged = false;
         for (var obligation : proof.obligationsOf(open)) {
             boolean isCurrent =
@@ -108,7 +107,7 @@ public record ObligationRepair(
         return true;
     }
 
-    /// Tries to replace each premise that counts by some that do not.
+    /// Tries to add simple premises, and to replace each one that counts by some that do not.
     private boolean changePremises(Obligation obligation) {
         if (obligation.isRepaired) {
             return false;
@@ -166,19 +165,21 @@ public record ObligationRepair(
 
     /// Sets a hard lemma aside. Those that count are usually indispensable, and thus come last.
     private boolean avoid(Obligation obligation) {
+        var node = obligation.node;
+        boolean isAtFault =
+                LemmaSearch.isImpliedBySearch(node)
+                        || node.lemma.isPresent() && (obligation.isRepaired || !node.counts());
+        var lemmas =
+                Values.filter(
+                        Values.prepend(node, obligation.premises), it -> it.lemma.isPresent());
+        var hardestWithoutCount =
+                lemmas.stream()
+                        .filter(it -> !it.counts())
+                        .max(Comparator.comparingInt(it -> it.burden));
         var hardest =
-                LemmaSearch.isImpliedBySearch(obligation.node)
-                                || obligation.node.lemma.isPresent()
-                                        && (obligation.isRepaired || !obligation.node.counts())
-                        ? Optional.of(obligation.node)
-                        : obligation.premises.stream()
-                                .filter(it -> it.lemma.isPresent() && !it.counts())
-                                .max(Comparator.comparingInt(it -> it.burden))
-                                .or(() ->
-                                        Values.prepend(obligation.node, obligation.premises)
-                                                .stream()
-                                                .filter(it -> it.lemma.isPresent())
-                                                .findFirst());
+                isAtFault
+                        ? Optional.of(node)
+                        : hardestWithoutCount.or(() -> lemmas.stream().findFirst());
         hardest.ifPresent(search::setAside);
         return hardest.isPresent();
     }

@@ -5,7 +5,6 @@ import com.google.common.base.Suppliers;
 import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.learner.Condition;
 import dev.ironwright.invariants.induction.learner.Lemma;
-import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.logic.Aggregates;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
@@ -77,7 +76,7 @@ final class ProofGraph {
         }
 
         Obligation implication() {
-            return new Obligation(this, OpenObligation.IMPLICATION);
+            return new Obligation(this, ObligationName.IMPLICATION);
         }
 
         void useOnly(Obligation implication) {
@@ -158,7 +157,7 @@ final class ProofGraph {
         }
 
         boolean isImplication() {
-            return step.equals(OpenObligation.IMPLICATION);
+            return step.equals(ObligationName.IMPLICATION);
         }
 
         boolean isInitiation() {

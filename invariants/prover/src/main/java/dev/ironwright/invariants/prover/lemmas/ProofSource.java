@@ -3,7 +3,6 @@ package dev.ironwright.invariants.prover.lemmas;
 import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLemma;
 import dev.ironwright.invariants.induction.learner.Lemma;
 import dev.ironwright.invariants.induction.learner.LemmaSource;
-import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.lemmas.ProofGraph.Node;
 import dev.ironwright.invariants.prover.lemmas.ProofGraph.Obligation;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
@@ -97,21 +96,20 @@ public final class ProofSource {
         return nodes.contains(node);
     }
 
-    /// Returns an obligation as a clause, with the meaning of its lemma if that is a found one.
-    public String describe(OpenObligation open) {
-        var meanings =
-                lemmas().stream()
-                        .filter(it -> open.claimName().equals(Optional.of(it.name())))
-                        .map(it -> " (" + it.comment() + ")");
-        return open.description() + meanings.findFirst().orElse("");
+    /// Returns the comment of the found lemma that has this name.
+    public Optional<String> meaningOf(String name) {
+        return lemmas().stream()
+                .filter(it -> it.name().equals(name))
+                .map(InferredLemma::comment)
+                .findFirst();
     }
 
     /// Keeps everything that rests on an obligation out of a partial result.
-    public void abandon(OpenObligation open) {
+    public void abandon(ObligationName open) {
         obligationsOf(open).forEach(it -> it.isAbandoned = true);
     }
 
-    List<Obligation> obligationsOf(OpenObligation open) {
+    List<Obligation> obligationsOf(ObligationName open) {
         var subjects =
                 Values.filter(
                         nodes,
