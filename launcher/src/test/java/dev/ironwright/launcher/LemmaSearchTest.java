@@ -60,12 +60,19 @@ class LemmaSearchTest {
         "Bracha, Consistent",
         "Tickets, OneLeader",
         "Synod, Agreement",
-        "Register, Fresh",
-        "MultiPaxos, Agreement"
+        "Register, Fresh"
     })
     void claimIsProvedWithFewLemmas(String model, String claim) {
         var names = prove(model, claim);
         assertTrue(!names.isEmpty() && names.size() <= 25, names::toString);
+    }
+
+    @Tag("long")
+    @Test
+    void lemmasRangeOverMapsAndCompareBallotsThatAreRecords() {
+        var names = prove("MultiPaxos", "Agreement");
+        assertTrue(names.contains("ConflictingAcceptGetsNoAcceptedQuorum"), names::toString);
+        assertTrue(names.stream().anyMatch(it -> it.contains("ChosenKey")), names::toString);
     }
 
     /// The first bug needs three ballots, and the second lies beyond every sample and scope.
