@@ -39,7 +39,7 @@ final class Delays {
     void chooseSlowHosts() {
         slowLinks = random.nextInt(3) > 0 ? 0 : fewBits();
         slowHosts = random.nextInt(3) > 0 ? 0 : fewBits();
-        // A leader misses some sorts of packets, and so goes on with stale knowledge.
+        // A leader misses some sorts of packets, and thus continues with stale state.
         slowInputs =
                 random.nextBoolean()
                         ? 0
