@@ -11,6 +11,7 @@ import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.internal.host.CodeDigest;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -146,6 +147,30 @@ class FaultyStateMachinesTest {
 
     private static void assertContains(String expectedPart, String text) {
         assertTrue(text.contains(expectedPart), text);
+    }
+
+    @Test
+    void journalOfAnEarlierReleaseOpensAndThenSurvivesAnUnrelatedEdit() throws IOException {
+        var source =
+                CORRECT.replace(
+                        "public Tally()", "static void main() { IO.println(1); } public Tally()");
+        var original = app(source);
+        var edited = app(source.replace("println(1)", "println(2)"));
+        try (var cluster = new SteppedCluster(folder, original, 1)) {
+            cluster.identityOverrides =
+                    Map.of("code", CodeDigest.ofWholeClasses(original.getClass()));
+            cluster.start(original, CUSTOM);
+            assertEquals("1", cluster.ask("add"));
+            cluster.kill();
+            cluster.identityOverrides = Map.of();
+            var rejection = assertThrows(IOException.class, () -> cluster.start(lossy, CUSTOM));
+            assertContains("the code has changed", rejection.getMessage());
+            cluster.start(original, CUSTOM);
+            assertEquals("2", cluster.ask("add"));
+            cluster.kill();
+            cluster.start(edited, CUSTOM);
+            assertEquals("3", cluster.ask("add"));
+        }
     }
 
     private boolean hasSnapshot() throws IOException {

@@ -42,6 +42,9 @@ final class SteppedCluster implements AutoCloseable {
     private final Supplier<ClientSession> session;
     private long now = 1_800_000_000_000L;
 
+    /// The properties that the servers which start later store instead of their own.
+    Map<String, String> identityOverrides = Map.of();
+
     /// The queue limit of the servers that start later.
     long bytesPerPeer = LoopOptions.defaults(_ -> {}).bytesPerPeer();
 
@@ -107,11 +110,13 @@ final class SteppedCluster implements AutoCloseable {
     }
 
     private void start(HostSetup setup) throws IOException {
+        var identity = setup.identity();
+        identity.putAll(identityOverrides);
         var disk = FolderDisk.open(data.resolve(setup.self().toString()));
         var journal =
                 DiskJournal.open(
                         disk,
-                        setup.identity(),
+                        identity,
                         new SplittableRandom(),
                         DiskJournal.SNAPSHOT_BYTES,
                         snapshots);

@@ -1,5 +1,6 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.host.CodeDigest;
 import dev.ironwright.runtime.internal.net.CloseReason;
 import dev.ironwright.runtime.internal.net.Connection;
 import dev.ironwright.runtime.internal.net.ConnectionRegistry;
@@ -236,7 +237,8 @@ public final class ServerConnections implements Executor, AutoCloseable {
         }
         var hostCode = code.orElseThrow();
         return !ExportedSchema.of(hostCode.getClass()).matchesServersWithoutSchema()
-                && !hostCode.compatibleCodeDigests().containsValue(hostCode.codeDigest());
+                && hostCode.compatibleCodeDigests().values().stream()
+                        .noneMatch(digest -> CodeDigest.identifies(digest, hostCode));
     }
 
     /// The client's side of the connection to one server.

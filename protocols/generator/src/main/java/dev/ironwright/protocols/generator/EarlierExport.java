@@ -12,6 +12,7 @@ import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.TextFile;
 import dev.ironwright.protocols.loader.internal.source.SourceReader;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.runtime.internal.host.CodeDigest;
 import dev.ironwright.runtime.internal.schema.Schema;
 
 import java.io.IOException;
@@ -103,7 +104,8 @@ final class EarlierExport {
         var project = new GeneratedProject("earlier", files, Map.of(), Map.of(), Map.of());
         var classes = Files.createTempDirectory("ironwright-export");
         try {
-            return GeneratedServers.compile(project, classes).code().codeDigest();
+            return CodeDigest.ofWholeClasses(
+                    GeneratedServers.compile(project, classes).code().getClass());
         } catch (GenerationException _) {
             return "unknown"; // An edited class needs the user's code.
         } finally {

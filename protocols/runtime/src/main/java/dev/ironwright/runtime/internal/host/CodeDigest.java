@@ -1,16 +1,13 @@
 package dev.ironwright.runtime.internal.host;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.internal.io.TextDigest;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
@@ -37,8 +34,6 @@ import java.lang.constant.ConstantDesc;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicConstantDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.lang.reflect.AccessFlag;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,19 +46,9 @@ import java.util.stream.Stream;
 
 /// Hashes the bytecode that a protocol can reach, including service providers such as a custom
 /// state machine. Debug information and the layout of the constant pool do not count.
+///
+/// The model's classes count in full, and of an application's only the [ReachableCode].
 public final class CodeDigest {
-
-    private static final List<String> LIBRARY_PREFIXES =
-            List.of(
-                    "[",
-                    "java/",
-                    "javax/",
-                    "jdk/",
-                    "sun/",
-                    "com/google/common/",
-                    "org/pcollections/",
-                    "io/netty/",
-                    "dev/ironwright/runtime/");
 
     /// These declare parameters, which are compared separately, contain the digest itself, or
     /// configure only the Redis listener or the timers, whose expiries are journaled.
@@ -91,93 +76,125 @@ public final class CodeDigest {
             new ClassValue<>() {
                 @Override
                 protected String computeValue(Class<?> type) {
-                    try {
-                        return new CodeDigest(type).computeDigest();
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
+                    return of(type, List.of());
                 }
             };
 
-    private final Class<?> rootClass;
-    private final String rootClassName;
-    private final ArrayDeque<String> classesToVisit = new ArrayDeque<>();
-    private final Set<String> memberDescriptions = new TreeSet<>();
-
-    private CodeDigest(Class<?> rootClass) {
-        this.rootClass = rootClass;
-        rootClassName = rootClass.getName().replace('.', '/');
-    }
-
-    public static String of(Class<?> rootClass) {
-        return DIGESTS_BY_CLASS.get(rootClass);
-    }
-
-    private String computeDigest() throws IOException {
-        var parser =
-                ClassFile.of(
-                        ClassFile.DebugElementsOption.DROP_DEBUG,
-                        ClassFile.LineNumbersOption.DROP_LINE_NUMBERS);
-        var supportPackage = rootClass.getPackageName().replace('.', '/') + "/runtime/";
-        var visitedClasses = new HashSet<String>();
-        classesToVisit.add(rootClassName);
-        while (!classesToVisit.isEmpty()) {
-            var className = classesToVisit.remove();
-            if (visitedClasses.add(className)
-                    && !className.startsWith(supportPackage)
-                    && LIBRARY_PREFIXES.stream().noneMatch(className::startsWith)) {
-                var classBytes = readResource(className + ".class");
-                if (classBytes.length > 0) {
-                    addClass(className, parser.parse(classBytes));
+    private static final ClassValue<String> WHOLE_CLASS_DIGESTS =
+            new ClassValue<>() {
+                @Override
+                protected String computeValue(Class<?> type) {
+                    return ofWholeClasses(type);
                 }
+            };
+
+    private final String rootClassName;
+    private final DigestedClasses classes;
+    private final Set<String> memberDescriptions = new TreeSet<>();
+    private final List<String> applicationClasses = new ArrayList<>();
+
+    private CodeDigest(Class<?> serverClass, List<Class<?>> applicationRoots) {
+        rootClassName = DigestedClasses.nameOf(serverClass);
+        classes = new DigestedClasses(serverClass, applicationRoots);
+    }
+
+    public static String of(Class<?> serverClass) {
+        return DIGESTS_BY_CLASS.get(serverClass);
+    }
+
+    /// Returns a digest that also covers an application's state machine and the types of its
+    /// commands and replies, with their sealed cases and components. The result is not cached.
+    ///
+    /// @throws IllegalArgumentException if the class file of an application's root is unavailable
+    public static String of(Class<?> serverClass, List<Class<?>> applicationRoots) {
+        var digest = new CodeDigest(serverClass, applicationRoots);
+        var modelClasses = digest.addWholeClasses(digest.rootClassName, false);
+        applicationRoots.forEach(digest::addApplicationRoot);
+        var reachable = new ReachableCode(digest.classes, modelClasses, digest.applicationClasses);
+        reachable.methods().forEach(digest::addMethod);
+        for (var type : reachable.types()) {
+            var providers = digest.classes.providersOf(type);
+            if (!providers.isEmpty()) {
+                var name = DigestedClasses.nameOf(type);
+                digest.memberDescriptions.add(name + " " + String.join(" ", providers));
             }
         }
+        return digest.hash();
+    }
+
+    /// Returns the digest that earlier releases stored, in which an application's classes count
+    /// in full. If all their methods are reachable, it equals [#of(Class)].
+    public static String ofWholeClasses(Class<?> serverClass) {
+        var digest = new CodeDigest(serverClass, List.of());
+        var _ = digest.addWholeClasses(digest.rootClassName, true);
+        return digest.hash();
+    }
+
+    /// Returns whether a stored or declared digest, of any release, identifies this code.
+    public static boolean identifies(String digest, HostCode code) {
+        var current = code.codeDigest();
+        return digest.equals(current)
+                || (current.equals(of(code.getClass()))
+                        && digest.equals(WHOLE_CLASS_DIGESTS.get(code.getClass())));
+    }
+
+    private String hash() {
         return TextDigest.of(String.join("\n", memberDescriptions));
     }
 
-    private byte[] readResource(String resourceName) throws IOException {
-        try (var in = rootClass.getResourceAsStream("/" + resourceName)) {
-            return in == null ? new byte[0] : in.readAllBytes();
+    private void addApplicationRoot(Class<?> root) {
+        if (root.isArray()) {
+            addApplicationRoot(root.componentType());
+            return;
         }
+        // A lambda has no class file. Its body is somewhere in its nest.
+        var name = DigestedClasses.nameOf(root.isHidden() ? root.getNestHost() : root);
+        if (!root.isPrimitive() && !classes.omits(name) && classes.find(name).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "cannot read the class file of %s; compile it to a folder or a jar"
+                            .formatted(root.getName()));
+        }
+        if (root.isHidden()) {
+            var _ = addWholeClasses(name, true);
+        }
+        memberDescriptions.add("root " + applicationClasses.size() + " " + name);
+        applicationClasses.add(name);
     }
 
-    private void addClass(String className, ClassModel classModel) throws IOException {
-        for (var poolEntry : classModel.constantPool()) {
-            if (poolEntry instanceof ClassEntry referencedClass) {
-                classesToVisit.add(referencedClass.asInternalName());
+    /// Adds a class and all that it names, and returns their names.
+    private Set<String> addWholeClasses(String root, boolean followsProviders) {
+        var names = new HashSet<String>();
+        for (var type : classes.closureOf(List.of(root), followsProviders)) {
+            var name = DigestedClasses.nameOf(type);
+            names.add(name);
+            type.methods().forEach(this::addMethod);
+            var providers = classes.providersOf(type);
+            if (!providers.isEmpty()) {
+                memberDescriptions.add(name + " " + providers.getFirst());
+                applicationClasses.add(providers.getFirst());
             }
         }
-        if (classModel.flags().has(AccessFlag.INTERFACE)) {
-            new String(readResource("META-INF/services/" + className.replace('/', '.')), UTF_8)
-                    .lines()
-                    .map(line -> line.replaceFirst("#.*", "").strip().replace('.', '/'))
-                    .filter(line -> !line.isEmpty())
-                    .findFirst()
-                    .ifPresent(providerName -> {
-                        memberDescriptions.add(className + " " + providerName);
-                        classesToVisit.add(providerName);
-                    });
-        }
-        for (var method : classModel.methods()) {
-            var methodName = method.methodName().stringValue();
-            var qualifiedMethodName = className + "." + methodName;
-            if (!isExcluded(classModel, methodName)) {
-                method.code()
-                        .ifPresent(code ->
-                                memberDescriptions.add(
-                                        qualifiedMethodName
-                                                + method.methodType().stringValue()
-                                                + formatBytecode(
-                                                        withoutTimerGuards(
-                                                                methodName, code.elementList()))));
-            }
+        return names;
+    }
+
+    private void addMethod(MethodModel method) {
+        var owner = method.parent().orElseThrow();
+        var name = method.methodName().stringValue();
+        var code = method.code();
+        if (code.isPresent() && !isExcluded(owner, name)) {
+            var bytecode = formatBytecode(withoutTimerGuards(name, code.get().elementList()));
+            memberDescriptions.add(
+                    DigestedClasses.nameOf(owner)
+                            + "."
+                            + name
+                            + method.methodType().stringValue()
+                            + bytecode);
         }
     }
 
     private boolean isExcluded(ClassModel classModel, String methodName) {
         if (EXCLUDED_ADAPTER_METHODS.contains(methodName)) {
-            return Stream.concat(classModel.superclass().stream(), classModel.interfaces().stream())
-                    .map(ClassEntry::asInternalName)
+            return DigestedClasses.supertypesOf(classModel).stream()
                     .anyMatch(ADAPTER_SUPERTYPE.asMatchPredicate());
         }
         return classModel.thisClass().asInternalName().equals(rootClassName)

@@ -103,11 +103,12 @@ public record UpgradeCheck(
 
     /// Returns whether this code has the given digest or is declared compatible with it.
     private boolean behavesLike(String codeDigest) {
-        var currentDigest = currentProperties.get(IdentityKeys.CODE_DIGEST);
-        return codeDigest.equals(currentDigest)
-                || currentDigest != null
-                        && currentDigest.equals(
-                                setup.code().compatibleCodeDigests().get(codeDigest));
+        var declaredDigest = setup.code().compatibleCodeDigests().get(codeDigest);
+        return isThisCode(codeDigest) || (declaredDigest != null && isThisCode(declaredDigest));
+    }
+
+    private boolean isThisCode(String codeDigest) {
+        return CodeDigest.identifies(codeDigest, setup.code());
     }
 
     /// Rejects replaying a journal through code that may behave differently from its writer.
@@ -138,8 +139,7 @@ public record UpgradeCheck(
     /// Returns the likely cause of a replay that differs from the recorded run, and the remedy.
     String replayMismatchAdvice() {
         var storedDigest = storedProperties.get(IdentityKeys.CODE_DIGEST);
-        if (storedDigest == null
-                || storedDigest.equals(currentProperties.get(IdentityKeys.CODE_DIGEST))) {
+        if (storedDigest == null || isThisCode(storedDigest)) {
             return "The code may depend on time, randomness or its environment. Restore that environment, or replace %s."
                     .formatted(setup.self());
         }
