@@ -128,7 +128,7 @@ class CommandsTest {
                     --workers 2                | expected a command before the option
                     check lock paxos           | too many arguments for check: paxos
                     check                      | MODEL
-                    generate lock              | --out lock
+                    generate lock --out        | --out
                     completion tcsh            | one of [bash, zsh, fish]
                     """)
     void invalidCommandLineIsRejectedWithASuggestion(String line, String advice) {

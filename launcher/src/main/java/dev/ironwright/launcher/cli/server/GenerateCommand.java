@@ -60,7 +60,8 @@ public final class GenerateCommand implements Command {
 
     private static List<OptionSpec> optionSpecs() {
         return OptionSpecs.listOf(
-                OptionSpecs.valueOption("--out", "DIR", "the output folder"),
+                OptionSpecs.valueOption(
+                        "--out", "DIR", "the output folder; by default MODEL-generated"),
                 OptionSpecs.flagOption(
                         "--keep",
                         "keeps manual edits in DIR if they still agree" + " with the model"),
@@ -106,10 +107,7 @@ public final class GenerateCommand implements Command {
 
     @Override
     public ExitCode run(ParsedOptions options, Console console) {
-        var outputFolder =
-                options.stringValue("--out")
-                        .map(Path::of)
-                        .orElseThrow(GenerateCommand::missingOutputDirectory);
+        var chosenFolder = options.stringValue("--out").map(Path::of);
         var names = exportNames(options);
         var modelChoice = ModelChoice.of(options);
         var searchPlan = options.searchOptions().toPlan();
@@ -127,7 +125,7 @@ public final class GenerateCommand implements Command {
         }
         var outputOptions =
                 new CodeGeneration.OutputOptions(
-                        outputFolder,
+                        chosenFolder.orElseGet(() -> defaultFolder(loadedModel.compiledModel())),
                         options.hasOption("--keep"),
                         OutputFile.isForced(options),
                         rerunCommand,
@@ -231,8 +229,10 @@ public final class GenerateCommand implements Command {
         };
     }
 
-    private static OptionException missingOutputDirectory() {
-        return OptionException.invalidValue("--out", "", "a folder, such as --out lock");
+    /// Returns the folder for an export without `--out`. The suffix distinguishes it from the
+    /// model's own folder.
+    static Path defaultFolder(Loaded model) {
+        return Path.of(model.name().replace(':', '-') + "-generated");
     }
 
     private static String rerunCommand(ModelChoice modelChoice, ParsedOptions options) {
