@@ -1,0 +1,45 @@
+package dev.ironwright.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.CharMatcher;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// Reads the examples of the manual, and compares them with a command's output.
+final class ManualPages {
+    private ManualPages() {}
+
+    /// Returns the contents of a page's fenced blocks in one language.
+    static List<String> codeBlocks(String page, String language) throws IOException {
+        var text = Files.readString(Path.of("../docs", page + ".md")).replace("\r", "");
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(text)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+    }
+
+    /// Returns whether `text` contains an excerpt, in which `…` stands for any text. White space
+    /// is ignored.
+    static boolean containsExcerpt(String text, String excerpt) {
+        var compactText = CharMatcher.whitespace().removeFrom(text);
+        int position = 0;
+        for (var part : CharMatcher.whitespace().removeFrom(excerpt).split("…", -1)) {
+            int start = compactText.indexOf(part, position);
+            if (start < 0) {
+                return false;
+            }
+            position = start + part.length();
+        }
+        return true;
+    }
+
+    static void assertPrints(String excerpt, Run run) {
+        assertTrue(containsExcerpt(run.out() + run.err(), excerpt), () -> excerpt + "\n" + run);
+    }
+}
