@@ -3,6 +3,10 @@ package dev.ironwright.protocols;
 import dev.ironwright.protocols.internal.collect.CompactMap;
 import dev.ironwright.protocols.internal.collect.CompactSet;
 import dev.ironwright.protocols.internal.collect.ObservedList;
+import dev.ironwright.protocols.internal.collect.PersistentList;
+import dev.ironwright.protocols.internal.collect.PersistentMap;
+import dev.ironwright.protocols.internal.collect.PersistentSet;
+import dev.ironwright.protocols.internal.collect.Sharing;
 import dev.ironwright.protocols.internal.collect.StableHashSet;
 import dev.ironwright.protocols.internal.collect.StableMap;
 import dev.ironwright.protocols.internal.collect.StableSet;
@@ -33,6 +37,8 @@ import java.util.stream.IntStream;
 /// argument is also traversed in value order, even if it has an order of its own.
 ///
 /// Elements, keys and values must not be null. List indexes start at 0.
+///
+/// In a server, large collections share structure, so changing one element takes logarithmic time.
 public final class Values {
 
     private static final int MAX_SUBSET_ELEMENTS = 20;
@@ -42,18 +48,28 @@ public final class Values {
 
     /// Returns the set with an element added.
     public static <T> Set<T> plus(Set<T> set, T element) {
+        if (Sharing.IN_SERVER && Sharing.suits(set)) {
+            return PersistentSet.<T>from(set).plus(nonNull(element, "the element passed to plus"));
+        }
         return StableSet.shrink(
                 CompactSet.<T>copyOf(set).plus(nonNull(element, "the element passed to plus")));
     }
 
     /// Returns the set without an element, which need not be present.
     public static <T> Set<T> minus(Set<T> set, T element) {
+        if (Sharing.IN_SERVER && Sharing.suits(set)) {
+            return PersistentSet.<T>from(set)
+                    .minus(nonNull(element, "the element passed to minus"));
+        }
         return StableSet.shrink(
                 CompactSet.<T>copyOf(set).minus(nonNull(element, "the element passed to minus")));
     }
 
     /// Returns the elements that are in either collection.
     public static <T> Set<T> union(Set<? extends T> set, Collection<? extends T> added) {
+        if (Sharing.IN_SERVER && (Sharing.suits(set) || Sharing.suits(added))) {
+            return PersistentSet.union(set, added);
+        }
         var elements = new StableHashSet<T>(StableSet.copyOf(set));
         elements.addAll(added);
         return StableSet.copyOf(elements);
@@ -61,17 +77,26 @@ public final class Values {
 
     /// Returns the elements of the set that are also in `retained`.
     public static <T> Set<T> intersection(Set<? extends T> set, Collection<? extends T> retained) {
+        if (Sharing.IN_SERVER && set instanceof PersistentSet<?>) {
+            return PersistentSet.<T>from(set).intersection(retained);
+        }
         return filter(set, StableSet.copyOf(retained)::contains);
     }
 
     /// Returns the elements of the set that are not in `removed`.
     public static <T> Set<T> difference(Set<? extends T> set, Collection<? extends T> removed) {
+        if (Sharing.IN_SERVER && Sharing.suits(set)) {
+            return PersistentSet.<T>from(set).difference(removed);
+        }
         Set<T> removedSet = StableSet.copyOf(removed);
         return filter(set, element -> !removedSet.contains(element));
     }
 
     /// Returns the elements of the set that satisfy a condition.
     public static <T> Set<T> filter(Set<? extends T> set, Predicate<? super T> condition) {
+        if (Sharing.IN_SERVER && set instanceof PersistentSet<?>) {
+            return PersistentSet.<T>from(set).filter(condition);
+        }
         return StableSet.shrink(CompactSet.<T>copyOf(set).filter(condition));
     }
 
@@ -103,6 +128,10 @@ public final class Values {
 
     /// Returns the list with an element added at the end.
     public static <T> List<T> append(List<T> list, T element) {
+        if (Sharing.IN_SERVER && Sharing.suits(list)) {
+            return PersistentList.<T>from(list)
+                    .append(nonNull(element, "the element passed to append"));
+        }
         var elements = list.toArray(new Object[list.size() + 1]);
         elements[elements.length - 1] = nonNull(element, "the element passed to append");
         return listOf(elements);
@@ -115,6 +144,9 @@ public final class Values {
 
     /// Returns the elements of `first`, followed by those of `second`.
     public static <T> List<T> concat(List<? extends T> first, List<? extends T> second) {
+        if (Sharing.IN_SERVER && (Sharing.suits(first) || Sharing.suits(second))) {
+            return PersistentList.<T>from(first).concat(second);
+        }
         var elements = new ArrayList<T>(first.size() + second.size());
         elements.addAll(first);
         elements.addAll(second);
@@ -125,6 +157,12 @@ public final class Values {
     ///
     /// @throws IndexOutOfBoundsException if the list has no such index
     public static <T> List<T> replace(List<T> list, int index, T element) {
+        if (Sharing.IN_SERVER && Sharing.suits(list)) {
+            return PersistentList.<T>from(list)
+                    .replace(
+                            checkIndex(index, list, "replace"),
+                            nonNull(element, "the element passed to replace"));
+        }
         var elements = list.toArray();
         elements[checkIndex(index, list, "replace")] =
                 nonNull(element, "the element passed to replace");
@@ -135,6 +173,9 @@ public final class Values {
     ///
     /// @throws IndexOutOfBoundsException if the list has no such index
     public static <T> List<T> removeAt(List<? extends T> list, int index) {
+        if (Sharing.IN_SERVER && Sharing.suits(list)) {
+            return PersistentList.<T>from(list).removeAt(checkIndex(index, list, "removeAt"));
+        }
         var elements = new ArrayList<T>(list);
         elements.remove(checkIndex(index, elements, "removeAt"));
         return List.copyOf(elements);
@@ -178,6 +219,12 @@ public final class Values {
 
     /// Returns the map with a key added, or with a different value for the key.
     public static <K, V> Map<K, V> put(Map<K, V> map, K key, V value) {
+        if (Sharing.IN_SERVER && Sharing.suits(map)) {
+            return PersistentMap.<K, V>from(map)
+                    .plus(
+                            nonNull(key, "the key passed to put"),
+                            nonNull(value, "the value passed to put"));
+        }
         return StableMap.shrink(
                 CompactMap.<K, V>copyOf(map)
                         .plus(
@@ -187,6 +234,9 @@ public final class Values {
 
     /// Returns the map without a key, which need not be present.
     public static <K, V> Map<K, V> remove(Map<K, V> map, K key) {
+        if (Sharing.IN_SERVER && Sharing.suits(map)) {
+            return PersistentMap.<K, V>from(map).minus(nonNull(key, "the key passed to remove"));
+        }
         return StableMap.shrink(
                 CompactMap.<K, V>copyOf(map).minus(nonNull(key, "the key passed to remove")));
     }
@@ -194,6 +244,9 @@ public final class Values {
     /// Returns the entries of the map whose keys satisfy a condition.
     public static <K, V> Map<K, V> restrict(
             Map<? extends K, ? extends V> map, Predicate<? super K> condition) {
+        if (Sharing.IN_SERVER && map instanceof PersistentMap<?, ?>) {
+            return StableMap.copyOf(PersistentMap.<K, V>from(map).restrict(condition));
+        }
         var entries = CompactMap.<K, V>copyOf(map);
         return mapOf(
                 entries.keySet().filter(condition),

@@ -67,10 +67,16 @@ public final class StableMap<K, V> extends AbstractMap<K, V> implements Serializ
     }
 
     public static <K, V> Map<K, V> copyOf(Map<? extends K, ? extends V> source) {
+        if (Sharing.IN_SERVER && source instanceof PersistentMap<?, ?> && Sharing.suits(source)) {
+            return PersistentMap.from(source);
+        }
         return source.size() < 2 ? Map.copyOf(unordered(source)) : CompactMap.copyOf(source);
     }
 
     public static <K, V> Map<K, V> unmodifiableMap(Map<? extends K, ? extends V> source) {
+        if (Sharing.IN_SERVER && source instanceof PersistentMap<?, ?>) {
+            return PersistentMap.from(source);
+        }
         if (source instanceof CompactMap<?, ?>) {
             return CompactMap.copyOf(source);
         }

@@ -75,12 +75,18 @@ public final class StableSet<E> extends AbstractSet<E> implements Serializable {
     }
 
     public static <E> Set<E> copyOf(Collection<? extends E> source) {
+        if (Sharing.IN_SERVER && source instanceof PersistentSet<?> && Sharing.suits(source)) {
+            return PersistentSet.from(source);
+        }
         return source.size() < 2 && isJdkImmutable(source)
                 ? Set.copyOf(source)
                 : shrink(CompactSet.copyOf(source));
     }
 
     public static <E> Set<E> unmodifiableSet(Set<? extends E> source) {
+        if (Sharing.IN_SERVER && source instanceof PersistentSet<?>) {
+            return PersistentSet.from(source);
+        }
         if (source instanceof CompactSet<? extends E> set) {
             return CompactSet.copyOf(set);
         }

@@ -92,6 +92,10 @@ public final class ExactText {
                 }
                 new StableCollectionWriter(trees, writer, qualifierNames.runtimeNameMapper())
                         .scan(new TreePath(unit), null);
+                if (checkOverflow) {
+                    new ListCopyWriter(trees, writer, qualifierNames.runtimeNameMapper())
+                            .scan(new TreePath(unit), null);
+                }
                 rewrittenSources.put(path, writer.editedText());
             }
             return rewrittenSources;

@@ -3,6 +3,7 @@ package dev.ironwright.protocols.generator.parts;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.protocols.generator.steps.Names;
+import dev.ironwright.protocols.generator.steps.Role;
 
 import java.lang.reflect.ParameterizedType;
 import java.util.Arrays;
@@ -213,12 +214,14 @@ final class CodecExpressions {
         if (type.getName().startsWith("com.google.common.collect.")) {
             return type.getSimpleName() + ".copyOf(" + collectionExpression + ")";
         }
-        if (SortedSet.class.isAssignableFrom(type)) {
-            return "new " + layout.javaUtilName("TreeSet") + "<>(" + collectionExpression + ")";
+        boolean isSortedSet = SortedSet.class.isAssignableFrom(type);
+        if (!isSortedSet && !SortedMap.class.isAssignableFrom(type)) {
+            return collectionExpression;
         }
-        return SortedMap.class.isAssignableFrom(type)
-                ? "new " + layout.javaUtilName("TreeMap") + "<>(" + collectionExpression + ")"
-                : collectionExpression;
+        var treeClass = layout.javaUtilName(isSortedSet ? "TreeSet" : "TreeMap");
+        var tree = "new %s<>(%s)".formatted(treeClass, collectionExpression);
+        var sharingClass = Role.supportClassName("Sharing", layout.modelSource(), layout.roles());
+        return type.isInterface() ? "%s.frozen(%s)".formatted(sharingClass, tree) : tree;
     }
 
     private String readerFunction(String readerName, Encoding encoding) {

@@ -87,6 +87,7 @@ public final class SharedSources {
                         "(?m)^(package |import (org\\.jspecify|dev\\.ironwright)\\.).*\\R+"
                                 + "|@Nullable\\s+",
                         "")
+                .replace("boolean IN_SERVER = false", "boolean IN_SERVER = true")
                 // This comment starts a class's last members, which servers must not have.
                 .replaceFirst("(?s)\\s+// Checker only:.*", "\n}\n");
     }

@@ -206,7 +206,7 @@ public final class ByteReader {
         for (int i = 0; i < count; i++) {
             values.add(element.read(this));
         }
-        var list = List.copyOf(values);
+        List<T> list = Sharing.suits(values) ? PersistentList.from(values) : List.copyOf(values);
         int to = bytes.position();
         if (depth == 0 && to - from >= LEAST_REPEATED && bytes.limit() <= MOST_REPEATED) {
             known = new Known(list, element, bytes.array(), from, to);
@@ -227,7 +227,11 @@ public final class ByteReader {
             order.end();
         }
         var set = Collections.unmodifiableSet(values);
-        return keepsOrder(size, values) ? set : StableSet.ordered(set);
+        if (keepsOrder(size, values)) {
+            return set;
+        }
+        var sorted = StableSet.ordered(set);
+        return Sharing.suits(sorted) ? PersistentSet.<T>from(sorted).allowingNullLookup() : sorted;
     }
 
     /// Reads a map, accepting only its canonical encoding.
@@ -244,7 +248,13 @@ public final class ByteReader {
             values.put(k, element.read(this));
         }
         var map = Collections.unmodifiableMap(values);
-        return keepsOrder(size, values.keySet()) ? map : StableMap.ordered(map);
+        if (keepsOrder(size, values.keySet())) {
+            return map;
+        }
+        var sorted = StableMap.ordered(map);
+        return Sharing.suits(sorted)
+                ? PersistentMap.<K, V>from(sorted).allowingNullLookup()
+                : sorted;
     }
 
     /// Returns whether a decoded set or map must keep its elements in the order in which they

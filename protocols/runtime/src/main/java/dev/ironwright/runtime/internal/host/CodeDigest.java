@@ -231,7 +231,8 @@ public final class CodeDigest {
                 && branch.opcode() == Opcode.IFEQ;
     }
 
-    private static String formatBytecode(List<CodeElement> codeElements) {
+    private static String formatBytecode(List<CodeElement> code) {
+        var codeElements = SharingCalls.removeFrom(code);
         var labelPositions = new HashMap<Label, Integer>();
         int instructionIndex = 0;
         for (var element : codeElements) {

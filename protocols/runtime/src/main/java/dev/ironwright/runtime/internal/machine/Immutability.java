@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Proves that an object cannot change, because it reaches only final fields and immutable
@@ -48,6 +49,10 @@ final class Immutability {
                     "com.google.common.collect.RegularImmutable",
                     "com.google.common.collect.SingletonImmutable");
 
+    /// The large results of a generated project's `Values`.
+    private static final Pattern PERSISTENT_COLLECTION =
+            Pattern.compile(".*\\.runtime\\.(Host)?Persistent(List|Set|Map)");
+
     /// Static fields of these types may hold state, unlike a logger or a parser.
     private static final List<Class<?>> DATA_TYPES =
             List.of(Collection.class, Map.class, Number.class, CharSequence.class);
@@ -59,8 +64,9 @@ final class Immutability {
     private static final ClassValue<Boolean> IS_IMMUTABLE_COLLECTION =
             Fields.cachedByClass(type ->
                     (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
-                            && IMMUTABLE_COLLECTION_PREFIXES.stream()
-                                    .anyMatch(type.getName()::startsWith));
+                            && (PERSISTENT_COLLECTION.matcher(type.getName()).matches()
+                                    || IMMUTABLE_COLLECTION_PREFIXES.stream()
+                                            .anyMatch(type.getName()::startsWith)));
 
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final ArrayDeque<Object> unvisited = new ArrayDeque<>();
