@@ -4,6 +4,7 @@ import static dev.ironwright.launcher.BankCluster.await;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -186,10 +187,13 @@ class EmbeddedNodeTest {
     void applicationCannotChangeTheHostsState() throws Exception {
         try (var node = startAlone()) {
             deposit(node, 1, "note").get();
+            var built = (Set<?>) invoke(invoke(node, "state"), "notes");
+            assertThrows(UnsupportedOperationException.class, built::clear);
         }
-        // A sorted set is mutable once it has been decoded from a snapshot.
         var node = start(folder.resolve("cluster.conf"), "node0");
-        ((Set<?>) invoke(invoke(node, "state"), "notes")).clear();
+        var decoded = (Set<?>) invoke(invoke(node, "state"), "notes");
+        assertThrows(UnsupportedOperationException.class, decoded::clear);
+        assertSame(invoke(node, "state"), invoke(node, "state"));
         assertEquals("Skipped[reason=is a duplicate]", deposit(node, 1, "note").get().toString());
     }
 

@@ -2,13 +2,12 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.internal.host.Latest;
 import dev.ironwright.runtime.internal.host.ShutdownHook;
-import dev.ironwright.runtime.internal.io.LargeStack;
+import dev.ironwright.runtime.internal.machine.ReadOnlyStates;
 import dev.ironwright.runtime.internal.status.ServerLog;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -23,7 +22,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /// A server inside an application, which observes its durable state and triggers its actions. A
@@ -39,7 +37,8 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     private final HostName self;
     private final ServerLog log;
     private final RunningServer server;
-    private final Latest<Optional<Copy>> states = new Latest<>(Optional.empty());
+    private final Latest<Optional<S>> states = new Latest<>(Optional.empty());
+    private final ReadOnlyStates<S> readOnly = new ReadOnlyStates<>();
     private final Latest<Leadership> leaderships = new Latest<>(new Leadership(false, 0));
     private final Set<Call> unfinished = ConcurrentHashMap.newKeySet();
     private final AtomicLong callCount = new AtomicLong();
@@ -169,10 +168,10 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         stop();
     }
 
-    /// Returns a copy of the latest durable state. Its cost is linear in the state's size, once for
-    /// each change. On any node, other nodes may have a later state.
+    /// Returns the latest durable state, which is unmodifiable and shares its values with the host.
+    /// On any node, other nodes may have a later state.
     public S state() {
-        return states.get().orElseThrow().get();
+        return readOnly.of(states.get().orElseThrow());
     }
 
     /// Returns the latest leadership.
@@ -183,7 +182,8 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     /// Calls a listener on its own thread with the current state, and after each durable change. If
     /// it is slower than the changes, it skips to the latest. What it throws is logged.
     public Subscription onChange(Consumer<? super S> listener) {
-        return states.listen(it -> listener.accept(it.orElseThrow().get()), this::onThrow)::run;
+        return states.listen(it -> listener.accept(readOnly.of(it.orElseThrow())), this::onThrow)
+                ::run;
     }
 
     /// Like [#onChange], for leadership. A node that stops is not the leader.
@@ -253,11 +253,12 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     private void capture(HostLoop loop) {
         var host = loop.host();
         var state = view.state.apply(host);
-        if (captured != null && !StateChange.isBetween(captured, state)) {
+        boolean isChanged = captured == null || StateChange.isBetween(captured, state);
+        // Even an equal state is kept, because the next one shares more structure with it.
+        captured = state;
+        if (!isChanged) {
             return;
         }
-        captured = state;
-        var copy = new Copy(host.state(), loop.durableHost().setup());
         var leadership =
                 new Leadership(
                         host.replicaView().filter(ReplicaView::isLeader).isPresent(),
@@ -266,36 +267,8 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         loop.whenDurable(() -> {
             unpublishedCount--;
             durableLeadership = leadership;
-            states.set(Optional.of(copy));
+            states.set(Optional.of(state));
         });
-    }
-
-    /// A state for the application. It is decoded again, because some of a host's collections
-    /// are mutable, such as the sorted ones of a snapshot.
-    private final class Copy {
-        private final Supplier<byte[]> encoded;
-        private final HostSetup setup;
-        private @Nullable S state;
-
-        Copy(Supplier<byte[]> encoded, HostSetup setup) {
-            this.encoded = encoded;
-            this.setup = setup;
-        }
-
-        synchronized S get() {
-            if (state == null) {
-                try {
-                    state = view.state.apply(LargeStack.call(this::decode));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }
-            return state;
-        }
-
-        private Host decode() throws IOException {
-            return view.code.restore(self, setup.hosts(), setup.parameters(), encoded.get());
-        }
     }
 
     /// Returns a future that completes with the cause if the node stops on a fatal error, such as a

@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.constant.Constable;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -11,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Detects whether a step changed a host's state, usually without comparing large collections.
-/// Identity, scalar fields and collection sizes are compared before falling back to `equals`.
+/// Identity, scalar fields and collection sizes are compared before falling back to `equals`,
+/// which skips the structure that two versions of a large collection share.
 @SuppressWarnings("ReferenceEquality")
 public final class StateChange {
 
@@ -55,15 +57,13 @@ public final class StateChange {
         if (left instanceof Record && left.getClass() == right.getClass()) {
             return componentsDiffer(left, right);
         }
-        return !left.equals(right);
+        // Another object, such as a state machine, may take long to compare.
+        boolean isQuick = left instanceof Constable || left.getClass() != right.getClass();
+        return isQuick && !left.equals(right);
     }
 
     private static boolean componentsDiffer(Object left, Object right) {
-        var accessors = ACCESSORS_BY_CLASS.get(left.getClass());
-        if (accessors.length == 0) {
-            return !left.equals(right);
-        }
-        for (var accessor : accessors) {
+        for (var accessor : ACCESSORS_BY_CLASS.get(left.getClass())) {
             if (differByQuickCheck(readComponent(accessor, left), readComponent(accessor, right))) {
                 return true;
             }

@@ -61,7 +61,7 @@ record NodeFile(HostAdapterFile adapter) {
                     return new {Class}(@EmbeddedNode@.start(view, configFile, host, log));
                 }
 
-                /// Returns a copy of the latest durable state.
+                /// Returns the latest durable state, which is unmodifiable.
                 public {State} state() {
                     return node.state();
                 }

@@ -86,7 +86,7 @@ public final class MachineFinder {
         return visited.add(type) && typesIn(type).anyMatch(it -> canContainMachine(it, visited));
     }
 
-    private static Stream<? extends Type> typesIn(Type type) {
+    static Stream<? extends Type> typesIn(Type type) {
         return switch (type) {
             case ParameterizedType it ->
                     Stream.concat(
