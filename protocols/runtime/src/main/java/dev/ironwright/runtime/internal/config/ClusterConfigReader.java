@@ -8,6 +8,7 @@ import dev.ironwright.runtime.ClusterConfiguration.Certificates;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.internal.config.ConfigurationFile.Entry;
+import dev.ironwright.runtime.internal.machine.MachineLoader;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -78,6 +79,9 @@ public final class ClusterConfigReader {
         if (certificates.isEmpty() && !allowsUnauthenticated) {
             checkOnlyLoopback(usesUdp ? "use TCP with TLS" : "configure TLS");
         }
+        if (MachineLoader.bindingOf(hostCode.getClass()).isPresent()) {
+            selectOwnMachine();
+        }
         checkParameters(List.copyOf(sortedHosts.keySet()));
         return new ClusterConfiguration(
                 hostCode.protocol(),
@@ -94,6 +98,17 @@ public final class ClusterConfigReader {
                 readHealthAddress(),
                 timers,
                 readAccess(certificates.isPresent()));
+    }
+
+    /// A service runs the application's machine, so its configuration need not say so.
+    private void selectOwnMachine() throws BadConfigurationException {
+        var entry = file.entry(PARAMETER_KEY_PREFIX + "application");
+        if (entry.isPresent() && !entry.get().value().equalsIgnoreCase("custom")) {
+            throw file.error(
+                    entry.get().lineNumber(),
+                    "this service runs its own state machine; remove this line");
+        }
+        parameters.replace("application", "custom");
     }
 
     private Access readAccess(boolean usesTls) throws BadConfigurationException {

@@ -2,6 +2,7 @@ package dev.ironwright.runtime.internal.host;
 
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.internal.io.TextDigest;
+import dev.ironwright.runtime.internal.machine.MachineLoader;
 
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
@@ -76,7 +77,9 @@ public final class CodeDigest {
             new ClassValue<>() {
                 @Override
                 protected String computeValue(Class<?> type) {
-                    return of(type, List.of());
+                    return MachineLoader.bindingOf(type)
+                            .map(it -> TextDigest.of(of(type, it.classes()) + it.fingerprint()))
+                            .orElseGet(() -> of(type, List.of()));
                 }
             };
 

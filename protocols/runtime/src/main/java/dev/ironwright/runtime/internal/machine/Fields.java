@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// Reads the fields of users' objects.
-final class Fields {
+public final class Fields {
 
     private static final Set<Class<?>> ROOT_CLASSES =
             Set.of(Object.class, Record.class, Enum.class);
@@ -20,7 +20,7 @@ final class Fields {
 
     private Fields() {}
 
-    static <T> ClassValue<T> cachedByClass(Function<Class<?>, T> function) {
+    public static <T> ClassValue<T> cachedByClass(Function<Class<?>, T> function) {
         return new ClassValue<>() {
             @Override
             protected T computeValue(Class<?> type) {
@@ -45,7 +45,7 @@ final class Fields {
         return isReadable ? Optional.of(List.copyOf(fields)) : Optional.empty();
     }
 
-    static @Nullable Object read(Field field, @Nullable Object owner) {
+    public static @Nullable Object read(Field field, @Nullable Object owner) {
         try {
             return field.get(owner);
         } catch (IllegalAccessException e) {

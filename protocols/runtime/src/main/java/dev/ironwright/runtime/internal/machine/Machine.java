@@ -16,7 +16,12 @@ public record Machine(Object value, Method saveMethod, Method restoreMethod) {
     private static final String TRUST_PROPERTY = "ironwright.trustRestore";
 
     public String name() {
-        return value.getClass().getName();
+        return unwrapped().getClass().getName();
+    }
+
+    /// Returns the object of the application's class.
+    public Object unwrapped() {
+        return value instanceof MachineAdapter adapter ? adapter.state() : value;
     }
 
     /// Returns the text that the machine saves now.
@@ -28,7 +33,7 @@ public record Machine(Object value, Method saveMethod, Method restoreMethod) {
 
     /// Returns true if no later request can change this object. False means unknown.
     public boolean isProvablyImmutable() {
-        return Immutability.isProvable(value);
+        return Immutability.isProvable(unwrapped());
     }
 
     /// Saves and restores this machine, and compares the result with it.

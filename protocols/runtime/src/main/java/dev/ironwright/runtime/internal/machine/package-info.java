@@ -1,4 +1,4 @@
-/// Checks that a user's state machine is immutable, and that `restore` undoes `save`.
+/// Loads a user's state machine, and checks that it is immutable and that `restore` undoes `save`.
 /// This package is not public API.
 @NullMarked
 package dev.ironwright.runtime.internal.machine;
