@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -39,6 +40,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
     private final RunningServer server;
     private final Latest<Optional<S>> states = new Latest<>(Optional.empty());
     private final ReadOnlyStates<S> readOnly = new ReadOnlyStates<>();
+    private final IdleElection idleElection;
     private final Latest<Leadership> leaderships = new Latest<>(new Leadership(false, 0));
     private final Set<Call> unfinished = ConcurrentHashMap.newKeySet();
     private final AtomicLong callCount = new AtomicLong();
@@ -63,6 +65,20 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
 
     /// Whether a node leads a responsive majority, and its term. It may be stale.
     public record Leadership(boolean isLeader, long term) {}
+
+    /// Whether a node is part of a serving cluster, by the rules of `/health`.
+    ///
+    /// @param problem why it is not, such as `no quorum` or `action Apply throws`
+    public record Health(Optional<String> problem) {
+        public boolean isServing() {
+            return problem.isEmpty();
+        }
+
+        @Override
+        public String toString() {
+            return problem.map("not serving: "::concat).orElse("serving");
+        }
+    }
 
     /// Cancels a listener when it is closed.
     public interface Subscription extends AutoCloseable {
@@ -118,6 +134,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         this.view = view;
         this.self = self;
         log = new ServerLog(self, InstantSource.system(), lines);
+        idleElection = new IdleElection(view.code, configuration, log);
         server = RunningServer.start(view.code, self, configuration, log);
     }
 
@@ -176,7 +193,24 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
 
     /// Returns the latest leadership.
     public Leadership leadership() {
+        idleElection.enable();
         return leaderships.get();
+    }
+
+    /// Returns the current health. It waits for the host's thread, but for at most two seconds.
+    public Health health() {
+        var stopped = new Health(Optional.of("stopped"));
+        try {
+            return isStopped ? stopped : new Health(server.problem());
+        } catch (RejectedExecutionException _) {
+            return stopped;
+        }
+    }
+
+    /// Declares which requests change nothing, so that one can start an election.
+    /// For internal use; this member is not public API.
+    public void setReadTest(BiPredicate<Host, String> isRead) {
+        idleElection.setReadTest(isRead);
     }
 
     /// Calls a listener on its own thread with the current state, and after each durable change. If
@@ -188,6 +222,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
 
     /// Like [#onChange], for leadership. A node that stops is not the leader.
     public Subscription onLeadership(Consumer<? super Leadership> listener) {
+        idleElection.enable();
         return leaderships.listen(listener::accept, this::onThrow)::run;
     }
 
@@ -237,6 +272,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         if (!leadership.equals(leaderships.get())) {
             leaderships.set(leadership);
         }
+        idleElection.onTurn(loop.host(), health);
         return hasCalls;
     }
 
@@ -279,6 +315,7 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
 
     private void stop() {
         isStopped = true;
+        idleElection.close();
         leaderships.close(it -> new Leadership(false, it.term));
         states.close(it -> it);
         unfinished.forEach(call -> call.fail(new IllegalStateException(self + " has stopped")));

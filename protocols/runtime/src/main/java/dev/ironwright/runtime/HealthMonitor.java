@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 /// A server whose loop or journal is stalled sends none. Used on the host's thread only.
 final class HealthMonitor implements Transport.Listener {
 
+    static final String STALLED = "host or disk stalled";
+
     private static final long PROBE_INTERVAL_MILLIS = 100;
 
     private final Transport transport;
@@ -60,6 +62,19 @@ final class HealthMonitor implements Transport.Listener {
         return health.leadsMajority();
     }
 
+    boolean needsElection() {
+        return health.needsElection();
+    }
+
+    private boolean isLive() {
+        return nowMillis() - lastProgressMillis < Health.TIMEOUT_MILLIS;
+    }
+
+    /// Returns the reason why this server is not serving, if it is not.
+    Optional<String> problem() {
+        return isLive() ? hostLoop.failures().problem().or(health::problem) : Optional.of(STALLED);
+    }
+
     /// Sends probes if they are due. Call it after the host's turns.
     void sendDueProbes() {
         long nowMillis = nowMillis();
@@ -92,11 +107,8 @@ final class HealthMonitor implements Transport.Listener {
     /// Returns the fields of `/status.json` that describe health, leadership and lag.
     Map<String, Object> statusFields() {
         var fields = new LinkedHashMap<String, Object>();
-        boolean isLive = nowMillis() - lastProgressMillis < Health.TIMEOUT_MILLIS;
-        var problem =
-                isLive
-                        ? hostLoop.failures().problem().or(health::problem)
-                        : Optional.of("host or disk stalled");
+        boolean isLive = isLive();
+        var problem = problem();
         fields.put("live", isLive);
         fields.put("serving", problem.isEmpty());
         problem.ifPresent(text -> fields.put("problem", text));

@@ -237,6 +237,18 @@ public final class RunningServer implements AutoCloseable {
         transport.wake();
     }
 
+    /// Returns the reason why this server is not serving, if it is not. Waits for the host's thread.
+    Optional<String> problem() {
+        var monitor = status.healthMonitor();
+        var problem = new CompletableFuture<Optional<String>>();
+        var _ = transport.submit(() -> problem.complete(monitor.problem()));
+        return problem.completeOnTimeout(
+                        Optional.of(HealthMonitor.STALLED),
+                        STATUS_TIMEOUT_SECONDS,
+                        TimeUnit.SECONDS)
+                .join();
+    }
+
     /// Returns the contents of `/status.json`.
     Map<String, Object> statusFields()
             throws ExecutionException, InterruptedException, TimeoutException {

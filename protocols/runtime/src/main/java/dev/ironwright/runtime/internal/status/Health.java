@@ -102,9 +102,7 @@ public final class Health {
 
     /// Returns the reason why this server is not part of a serving cluster, if it is not.
     public Optional<String> problem() {
-        if (leadsMajority()
-                || lastProbes.entrySet().stream()
-                        .anyMatch(it -> it.getValue().isLeader && isResponsive(it.getKey()))) {
+        if (hasLeader()) {
             return Optional.empty();
         }
         var view = replicaView.get();
@@ -120,6 +118,17 @@ public final class Health {
         return silentServers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(view.isPresent() ? "no quorum" : "no link to " + silentServers);
+    }
+
+    private boolean hasLeader() {
+        return leadsMajority()
+                || lastProbes.entrySet().stream()
+                        .anyMatch(it -> it.getValue().isLeader && isResponsive(it.getKey()));
+    }
+
+    /// Returns whether a responsive majority lacks a leader.
+    public boolean needsElection() {
+        return !hasLeader() && replicaView.get().filter(this::hasMajority).isPresent();
     }
 
     private boolean hasMajority(ReplicaView view) {
