@@ -45,6 +45,11 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <!-- Only for the package dev.ironwright.runtime.service, which most exports omit. -->
+    <dependency>
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.ironwright</groupId>
       <artifactId>ironwright-test-support</artifactId>

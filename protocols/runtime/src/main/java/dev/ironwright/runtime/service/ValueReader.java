@@ -1,0 +1,225 @@
+package dev.ironwright.runtime.service;
+
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Reads the JSON of a [ValueWriter]. It never drops data or invents a scalar, so that a changed
+/// type cannot silently misread a stored state.
+final class ValueReader {
+
+    /// Whether a deeper command overflows the stack could differ between replicas.
+    private static final int MAX_COMMAND_DEPTH = 255;
+
+    private final JsonReader in;
+    private final boolean allowsNull;
+
+    private ValueReader(String json, boolean isCommand) {
+        in = new JsonReader(new StringReader(json));
+        in.setNestingLimit(isCommand ? MAX_COMMAND_DEPTH : Integer.MAX_VALUE);
+        allowsNull = !isCommand;
+    }
+
+    /// Reads a state or a reply.
+    ///
+    /// @throws IllegalArgumentException if the text does not fit the type
+    static @Nullable Object fromJson(String json, Type type) {
+        return new ValueReader(json, false).readAll(type);
+    }
+
+    /// Reads a command, which must not contain null: a collection and its restored copy may
+    /// differ in whether they accept it.
+    static Object commandFromJson(String json, Type type) {
+        return Objects.requireNonNull(new ValueReader(json, true).readAll(type));
+    }
+
+    private @Nullable Object readAll(Type type) {
+        var name = ValueTypes.rawClass(type).getSimpleName();
+        try {
+            var value = read(type, name);
+            expect(JsonToken.END_DOCUMENT, name);
+            return value;
+        } catch (IOException e) {
+            // Replies contain this message, so it must not depend on the parser's version.
+            throw new IllegalArgumentException(
+                    "expected a %s as JSON, but the text is malformed or nested too deeply"
+                            .formatted(name),
+                    e);
+        }
+    }
+
+    private @Nullable Object read(Type type, String place) throws IOException {
+        var raw = ValueTypes.rawClass(type);
+        if (in.peek() == JsonToken.NULL) {
+            in.nextNull();
+            if (raw != Optional.class && (raw.isPrimitive() || !allowsNull)) {
+                throw new IllegalArgumentException(place + " is null; use an Optional instead");
+            }
+            return raw == Optional.class ? Optional.empty() : null;
+        }
+        if (raw == Optional.class) {
+            return Optional.ofNullable(read(ValueTypes.argument(type, 0), place));
+        }
+        if (raw.isRecord()) {
+            return readRecord(raw, place);
+        }
+        var newCollection = ValueTypes.COLLECTIONS.get(raw);
+        if (newCollection != null) {
+            var elements = readElements(ValueTypes.argument(type, 0), place);
+            var collection = (Collection<?>) newCollection.apply(elements);
+            requireDistinct(collection.size() == elements.size(), place);
+            return collection;
+        }
+        var newMap = ValueTypes.MAPS.get(raw);
+        if (newMap != null) {
+            var entries = readEntries(type, place);
+            var map = (Map<?, ?>) newMap.apply(entries);
+            requireDistinct(map.size() == entries.size(), place);
+            return map;
+        }
+        return raw.isInterface() ? readCase(raw, place) : readScalar(raw, place);
+    }
+
+    private Object readRecord(Class<?> raw, String place) throws IOException {
+        var type = RecordType.of(raw);
+        var values = new HashMap<String, @Nullable Object>();
+        expect(JsonToken.BEGIN_OBJECT, place).beginObject();
+        while (in.hasNext()) {
+            var name = in.nextName();
+            var component =
+                    type.components().stream()
+                            .filter(it -> it.name().equals(name))
+                            .findFirst()
+                            .orElseThrow(() -> unknown(raw, "component", name));
+            requireDistinct(!values.containsKey(name), place);
+            values.put(name, read(component.type(), raw.getSimpleName() + "." + name));
+        }
+        in.endObject();
+        var arguments =
+                type.components().stream()
+                        .map(it ->
+                                values.containsKey(it.name())
+                                        ? values.get(it.name())
+                                        : emptyValue(raw, it));
+        return type.create(arguments.toArray());
+    }
+
+    private static @Nullable Object emptyValue(Class<?> owner, RecordType.Component component) {
+        if (!(component.type() instanceof ParameterizedType type)) {
+            throw new IllegalArgumentException(
+                    "%s.%s has no value; a new component must be an Optional or a collection"
+                            .formatted(owner.getSimpleName(), component.name()));
+        }
+        return type.getRawType() == Optional.class ? Optional.empty() : fromJson("[]", type);
+    }
+
+    private @Nullable Object readCase(Class<?> raw, String place) throws IOException {
+        expect(JsonToken.BEGIN_OBJECT, place).beginObject();
+        var name = expect(JsonToken.NAME, place).nextName();
+        var subtype = SealedType.of(raw).cases().get(name);
+        if (subtype == null) {
+            throw unknown(raw, "case", name);
+        }
+        var value = read(subtype, name);
+        expect(JsonToken.END_OBJECT, place).endObject();
+        return value;
+    }
+
+    private List<Object> readElements(Type type, String place) throws IOException {
+        var elements = new ArrayList<Object>();
+        expect(JsonToken.BEGIN_ARRAY, place).beginArray();
+        while (in.hasNext()) {
+            elements.add(read(type, place));
+        }
+        in.endArray();
+        return elements;
+    }
+
+    private Map<Object, Object> readEntries(Type type, String place) throws IOException {
+        var entries = new LinkedHashMap<Object, Object>();
+        var keyType = ValueTypes.argument(type, 0);
+        var valueType = ValueTypes.argument(type, 1);
+        int count = 0;
+        if (in.peek() == JsonToken.BEGIN_OBJECT) {
+            for (in.beginObject(); in.hasNext(); count++) {
+                entries.put(
+                        parse(in.nextName(), ValueTypes.rawClass(keyType), place),
+                        read(valueType, place));
+            }
+            in.endObject();
+        } else {
+            for (expect(JsonToken.BEGIN_ARRAY, place).beginArray(); in.hasNext(); count++) {
+                expect(JsonToken.BEGIN_ARRAY, place).beginArray();
+                entries.put(read(keyType, place), read(valueType, place));
+                expect(JsonToken.END_ARRAY, place).endArray();
+            }
+            in.endArray();
+        }
+        requireDistinct(entries.size() == count, place);
+        return entries;
+    }
+
+    private Object readScalar(Class<?> raw, String place) throws IOException {
+        var text =
+                switch (in.peek()) {
+                    case BOOLEAN -> String.valueOf(in.nextBoolean());
+                    case NUMBER, STRING -> in.nextString();
+                    default -> throw mismatch(place);
+                };
+        return parse(text, raw, place);
+    }
+
+    private static Object parse(String text, Class<?> raw, String place) {
+        if (raw.isEnum()) {
+            return Stream.of(raw.getEnumConstants())
+                    .filter(it -> ((Enum<?>) it).name().equals(text))
+                    .findFirst()
+                    .orElseThrow(() -> unknown(raw, "constant", text));
+        }
+        try {
+            return Optional.ofNullable(ValueTypes.SCALARS.get(raw))
+                    .map(parser -> parser.apply(text))
+                    .orElseThrow();
+        } catch (RuntimeException _) {
+            throw mismatch(place);
+        }
+    }
+
+    private JsonReader expect(JsonToken token, String place) throws IOException {
+        if (in.peek() != token) {
+            throw mismatch(place);
+        }
+        return in;
+    }
+
+    private static void requireDistinct(boolean isDistinct, String place) {
+        if (!isDistinct) {
+            throw new IllegalArgumentException(place + " has a duplicate key or element");
+        }
+    }
+
+    private static IllegalArgumentException mismatch(String place) {
+        return new IllegalArgumentException(
+                "the value of %s does not fit its type".formatted(place));
+    }
+
+    private static IllegalArgumentException unknown(Class<?> owner, String kind, String name) {
+        return new IllegalArgumentException(
+                "%s has no %s %s".formatted(owner.getSimpleName(), kind, name));
+    }
+}

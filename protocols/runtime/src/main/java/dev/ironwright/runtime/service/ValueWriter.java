@@ -1,0 +1,141 @@
+package dev.ironwright.runtime.service;
+
+import com.google.gson.stream.JsonWriter;
+
+import dev.ironwright.runtime.internal.machine.Fields;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Type;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.regex.Pattern;
+
+/// Writes a value of the [ValueTypes] as JSON. Journals and snapshots depend on the exact text.
+final class ValueWriter {
+
+    /// UTF-8 cannot encode these.
+    private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
+
+    /// How the entries of a value that is declared as `Set` or `Map` are listed.
+    enum Order {
+        /// As it iterates, so that a restored copy iterates alike.
+        ITERATION,
+        /// Sorted, so that the text does not depend on the process.
+        CANONICAL
+    }
+
+    private final JsonWriter out;
+    private final Order order;
+
+    private ValueWriter(JsonWriter out, Order order) {
+        this.out = out;
+        this.order = order;
+    }
+
+    static String toJson(@Nullable Object value, Type type, Order order) {
+        var text = new StringWriter();
+        try {
+            new ValueWriter(new JsonWriter(text), order).write(value, type);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return UNPAIRED_SURROGATE
+                .matcher(text.toString())
+                .replaceAll(it -> "\\\\u" + Integer.toHexString(it.group().charAt(0)));
+    }
+
+    private void write(@Nullable Object value, Type type) throws IOException {
+        var raw = ValueTypes.rawClass(type);
+        if (value == null) {
+            out.nullValue();
+        } else if (raw.isRecord()) {
+            out.beginObject();
+            for (var component : RecordType.of(raw).components()) {
+                out.name(component.name());
+                write(Fields.read(component.field(), value), component.type());
+            }
+            out.endObject();
+        } else if (value instanceof Optional<?> it) {
+            write(it.orElse(null), ValueTypes.argument(type, 0));
+        } else if (ValueTypes.COLLECTIONS.containsKey(raw)) {
+            out.beginArray();
+            for (var element : inOrder((Collection<?>) value, type)) {
+                write(element, ValueTypes.argument(type, 0));
+            }
+            out.endArray();
+        } else if (ValueTypes.MAPS.containsKey(raw)) {
+            writeMap((Map<?, ?>) value, type);
+        } else if (raw.isInterface()) {
+            var subtype = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
+            out.beginObject().name(subtype.getSimpleName());
+            write(value, subtype);
+            out.endObject();
+        } else {
+            writeScalar(value);
+        }
+    }
+
+    private void writeScalar(Object value) throws IOException {
+        switch (value) {
+            case Boolean _, Byte _, Short _, Integer _, Long _ -> out.jsonValue(value.toString());
+            case Float _, Double _ when Double.isFinite(((Number) value).doubleValue()) ->
+                    out.jsonValue(value.toString());
+            case Enum<?> it -> out.value(it.name());
+            case byte[] it -> out.value(Base64.getEncoder().encodeToString(it));
+            default -> out.value(value.toString());
+        }
+    }
+
+    /// Writes an object if the keys are strings, and an array of pairs otherwise.
+    private void writeMap(Map<?, ?> map, Type type) throws IOException {
+        var keys =
+                inOrder(
+                        map instanceof NavigableMap<?, ?> it ? it.navigableKeySet() : map.keySet(),
+                        type);
+        if (keys.stream().allMatch(String.class::isInstance)) {
+            out.beginObject();
+            for (var key : keys) {
+                out.name((String) key);
+                write(map.get(key), ValueTypes.argument(type, 1));
+            }
+            out.endObject();
+            return;
+        }
+        out.beginArray();
+        for (var key : keys) {
+            out.beginArray();
+            write(key, ValueTypes.argument(type, 0));
+            write(map.get(key), ValueTypes.argument(type, 1));
+            out.endArray();
+        }
+        out.endArray();
+    }
+
+    private Collection<?> inOrder(Collection<?> elements, Type container) {
+        var comparator = elements instanceof SortedSet<?> it ? it.comparator() : null;
+        if (comparator != null && !comparator.equals(ValueTypes.naturalOrder())) {
+            throw new IllegalArgumentException(
+                    "the comparator of a %s cannot be stored; sort it by the natural order of Comparable keys"
+                            .formatted(container.getTypeName()));
+        }
+        var raw = ValueTypes.rawClass(container);
+        if (order == Order.ITERATION || (raw != Set.class && raw != Map.class)) {
+            return elements;
+        }
+        var type = ValueTypes.argument(container, 0);
+        Comparator<Object> byText = Comparator.comparing(it -> toJson(it, type, order));
+        boolean isComparable = Comparable.class.isAssignableFrom(ValueTypes.rawClass(type));
+        var byValue = Comparator.nullsFirst(ValueTypes.naturalOrder()).thenComparing(byText);
+        return elements.stream().sorted(isComparable ? byValue : byText).toList();
+    }
+}
