@@ -28,4 +28,9 @@ public @interface Replicated {
 
     /// The class or interface of the model that declares the methods.
     Class<?> value();
+
+    /// Makes the export of IronRSL, or of a copy of it, a library for the model's `StateMachine`.
+    /// The class declares `term` as above, and `boolean isRead(S state, String request)`, which is
+    /// true only if the request changes no state. It is not part of the code digest.
+    Class<?> library() default void.class;
 }

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -116,6 +117,21 @@ class EmbeddedNodeTest {
         node.close();
         var late = assertThrows(ExecutionException.class, deposit(node, 1, "late")::get);
         assertEquals("node0 has stopped", late.getCause().getMessage());
+    }
+
+    @Test
+    void healthNamesAnActionThatThrows() throws Exception {
+        var node = startAlone();
+        await(() -> ((EmbeddedNode.Health) invoke(node, "health")).isServing());
+        var client =
+                open("BankClient", "connect", folder.resolve("cluster.conf"), BankCluster.TIMEOUT);
+
+        invoke(client, "enqueue", "ten");
+
+        var halted = new EmbeddedNode.Health(Optional.of("action Apply throws"));
+        await(() -> invoke(node, "health").equals(halted));
+        node.close();
+        assertEquals("not serving: stopped", invoke(node, "health").toString());
     }
 
     /// A copy of a running node's directory is what a crash at that moment leaves.

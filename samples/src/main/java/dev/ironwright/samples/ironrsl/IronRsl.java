@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 /// state transfer, a reply cache, and view changes whose timeouts adapt. This is its protocol layer
 /// as it stands in the Ironclad repository of 2023, with IronFleet's names.
 @KeyValueService(when = "application=key_value", transactions = true)
-@Replicated(Replacement.class)
+@Replicated(value = Replacement.class, library = LibraryView.class)
 public final class IronRsl
         implements Protocol<IronRsl.Bounds>,
                 SchedulerActions,

@@ -8,9 +8,9 @@ import java.util.ServiceLoader;
 /// only on the state and the request, not on time, randomness or files. A request that throws
 /// leaves the state unchanged.
 ///
-/// A public no-argument constructor must create the initial state. Register the class as a
-/// provider of this interface in `META-INF/services`, and add `set.application = custom` to the
-/// cluster's configuration.
+/// An application passes the initial state to the export's `IronRslService.of`. A server without
+/// an application needs a public no-argument constructor, the class's name in `META-INF/services`,
+/// and `set.application = custom` in the cluster's configuration.
 public interface StateMachine {
 
     /// Executes a request without modifying this state.

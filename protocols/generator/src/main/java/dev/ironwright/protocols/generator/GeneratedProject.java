@@ -167,7 +167,12 @@ public record GeneratedProject(
             return this;
         }
         var allFiles = new ArrayList<>(files);
-        allFiles.addAll(RuntimeSources.readAll(sourceFolder));
+        // The library's package needs PCollections, which the POMs of other exports may lack.
+        boolean isLibrary =
+                files.stream().anyMatch(it -> it.text().contains("ReplicatedService.Export"));
+        RuntimeSources.readAll(sourceFolder).stream()
+                .filter(it -> isLibrary || !it.path().contains("/runtime/service/"))
+                .forEach(allFiles::add);
         return new GeneratedProject(name, allFiles, actions, hosts, types);
     }
 

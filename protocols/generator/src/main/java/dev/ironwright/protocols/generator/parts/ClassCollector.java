@@ -216,6 +216,9 @@ final class ClassCollector {
                     .ifPresent(programs -> classes.add(programs.conversation()));
             Optional.ofNullable(modelSource.model().type().getAnnotation(Replicated.class))
                     .ifPresent(replicated -> classes.add(replicated.value()));
+            serverAdapters()
+                    .forEach(it ->
+                            LibraryFiles.of(it).map(LibraryFiles::rules).ifPresent(classes::add));
         }
         classes.stream()
                 .flatMap(type -> modelSource.outermost(type).stream())
@@ -300,6 +303,7 @@ final class ClassCollector {
             for (var adapter : serverAdapters()) {
                 var nodeFile = new NodeFile(adapter);
                 codeByClass.put(nodeFile.className(), nodeFile.classCode());
+                LibraryFiles.of(adapter).ifPresent(it -> codeByClass.putAll(it.codeByClass()));
             }
             var setup = serverFile.instance().setup();
             if (setup.serves()) {

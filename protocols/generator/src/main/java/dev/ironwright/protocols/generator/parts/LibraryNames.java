@@ -44,7 +44,12 @@ final class LibraryNames {
                             "dev.ironwright.runtime.HostName",
                             "dev.ironwright.runtime.NumberedSession",
                             "dev.ironwright.runtime.RecordWording",
-                            "dev.ironwright.runtime.Server")
+                            "dev.ironwright.runtime.Server",
+                            "dev.ironwright.runtime.internal.machine.MachineAdapter",
+                            "dev.ironwright.runtime.internal.machine.MachineBinding",
+                            "dev.ironwright.runtime.internal.machine.MachineLoader",
+                            "dev.ironwright.runtime.service.ReplicatedService",
+                            "dev.ironwright.runtime.service.TypedMachine")
                     .collect(
                             Collectors.toUnmodifiableMap(
                                     name -> name.substring(name.lastIndexOf('.') + 1),

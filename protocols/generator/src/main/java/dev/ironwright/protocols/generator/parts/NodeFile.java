@@ -47,7 +47,7 @@ record NodeFile(HostAdapterFile adapter) {
                 public record {State}({components}) {}
 
                 private {Class}(@EmbeddedNode@<{State}> node) {
-                    this.node = node;
+                    this.node = node;{setUp}
                 }
 
                 /// Recovers and starts a server, such as `{role}0`. It logs to standard error.
@@ -117,6 +117,24 @@ record NodeFile(HostAdapterFile adapter) {
             }
             """;
 
+    private static final String HEALTH_METHOD =
+            """
+            /// Returns whether the node is part of a serving cluster, and otherwise why not.
+            public @EmbeddedNode@.Health health() {
+                return node.health();
+            }
+            """;
+
+    /// A library's record of leadership was released without a term, and keeps its components.
+    private static final String LIBRARY_TERM_METHOD =
+            """
+            /// Returns the term for fencing, if this node leads.
+            public java.util.OptionalLong leaderTerm() {
+                var it = node.leadership();
+                return it.isLeader() ? java.util.OptionalLong.of(it.term()) : java.util.OptionalLong.empty();
+            }
+            """;
+
     private static final String CALL_METHOD =
             """
             private @CompletableFuture@<@Step@> call(byte[] action) {
@@ -158,6 +176,15 @@ record NodeFile(HostAdapterFile adapter) {
         var members = new ArrayList<String>();
         rules().ifPresent(_ -> members.add(leadershipMembers()));
         rules().filter(_ -> hasTerm()).ifPresent(rules -> members.add(termMethod(rules)));
+        var service = LibraryFiles.of(adapter).map(LibraryFiles::serviceName);
+        service.ifPresent(_ -> members.add(LIBRARY_TERM_METHOD));
+        // An action keeps this name, because applications already call it.
+        if (adapter.applicationActions().stream()
+                .noneMatch(it -> methodName(it).equals("health"))) {
+            members.add(HEALTH_METHOD);
+        }
+        var termOwner = hasTerm() ? Optional.of("{Class}") : service;
+        var setUp = service.map("\n        node.setReadTest(%s::isRead);"::formatted);
         adapter.applicationActions().forEach(action -> members.add(actionMethod(action)));
         if (!adapter.applicationActions().isEmpty()) {
             members.add(CALL_METHOD);
@@ -170,7 +197,8 @@ record NodeFile(HostAdapterFile adapter) {
         var code =
                 CLASS_TEMPLATE
                         .replace("{members}", membersCode)
-                        .replace("{termOf}", hasTerm() ? "{Class}::termOf" : "_ -> 0")
+                        .replace("{setUp}", setUp.orElse(""))
+                        .replace("{termOf}", termOwner.map(it -> it + "::termOf").orElse("_ -> 0"))
                         .replace("{Class}", className())
                         .replace("{State}", Names.pick(typeNames(), "State", "Snapshot"))
                         .replace("{components}", String.join(", ", adapter.stateComponents()))
@@ -210,14 +238,18 @@ record NodeFile(HostAdapterFile adapter) {
                         .collect(Collectors.toSet());
         return LEADERSHIP_TEMPLATE
                 .replace("{Leadership}", Names.pick(hiddenNames, "Leadership", "NodeLeadership"))
-                .replace(
-                        "{fencing}",
-                        hasTerm()
-                                ? "Send the term with each write, and reject lower terms there."
-                                : "For fencing, add the method `term` to the model's `@Replicated`"
-                                        + " class.")
+                .replace("{fencing}", fencingAdvice())
                 .replace("{termComponent}", hasTerm() ? ", long term" : "")
                 .replace("{termArgument}", hasTerm() ? ", it.term()" : "");
+    }
+
+    private String fencingAdvice() {
+        if (hasTerm()) {
+            return "Send the term with each write, and reject lower terms there.";
+        }
+        return LibraryFiles.of(adapter).isPresent()
+                ? "For fencing, use `leaderTerm()`."
+                : "For fencing, add the method `term` to the model's `@Replicated` class.";
     }
 
     private String termMethod(Class<?> rules) {

@@ -230,6 +230,9 @@ record ServerGuide(
                                 == first.role().state().type();
         var notes = new ArrayList<String>();
         notes.add("- `state()` and `onChange` give copies of durable states.");
+        notes.add("- `health()` says whether the node is serving, and otherwise why not.");
+        var serviceNote = "- To replicate your own state machine, use `%s.of(initial)` instead.";
+        LibraryFiles.of(first).ifPresent(it -> notes.add(serviceNote.formatted(it.serviceName())));
         if (hasLeader) {
             notes.add(
                     "- Leadership can be stale: another node may already lead."
