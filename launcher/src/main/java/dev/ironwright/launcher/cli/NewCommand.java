@@ -10,6 +10,7 @@ import dev.ironwright.launcher.cli.common.ParsedOptions;
 import dev.ironwright.launcher.console.Console;
 import dev.ironwright.protocols.generator.project.NewProject;
 import dev.ironwright.protocols.generator.project.ProjectName;
+import dev.ironwright.protocols.generator.project.ServiceProject;
 import dev.ironwright.protocols.generator.project.Template;
 
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,9 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The `new` command, which creates a Maven project with a protocol, a seeded bug and a test.
 final class NewCommand implements Command {
+
+    private static final List<String> TEMPLATES =
+            Stream.concat(Template.labels().stream(), Stream.of(ServiceProject.TEMPLATE)).toList();
 
     private static final String NAME_CONFLICT_ADVICE =
             "Choose another project name. Nothing was written.";
@@ -33,12 +38,16 @@ final class NewCommand implements Command {
                         OptionSpecs.listOf(
                                 OptionSpecs.choiceOption(
                                         "--template",
-                                        Template.labels(),
+                                        TEMPLATES,
                                         "messages: hosts that send each other messages;",
                                         "shared: threads that share variables;",
                                         "paxos: agreement by a majority;",
-                                        "driver: handwritten servers, tested against a model")),
-                        List.of("new my-protocol", "new my-counter --template shared"))
+                                        "driver: handwritten servers, tested against a model;",
+                                        "service: your state machine, replicated by IronRSL")),
+                        List.of(
+                                "new my-protocol",
+                                "new my-counter --template shared",
+                                "new my-bank --template service"))
                 .addPositional(
                         OptionSpecs.positionalParameter(
                                 0,
@@ -50,7 +59,11 @@ final class NewCommand implements Command {
     @Override
     public ExitCode run(ParsedOptions parsedOptions, Console console) throws IOException {
         var projectFolder = parseProjectFolder(parsedOptions.positionalArgument(0).orElseThrow());
-        var template = Template.of(parsedOptions.choiceValue("--template", Template.labels()));
+        var label = parsedOptions.choiceValue("--template", TEMPLATES);
+        if (label.equals(ServiceProject.TEMPLATE)) {
+            return writeService(projectFolder, console);
+        }
+        var template = Template.of(label);
         var project = new NewProject(projectNameOf(projectFolder), template, Version.NUMBER);
         requireEmptyOrAbsent(projectFolder);
         project.writeTo(projectFolder);
@@ -64,6 +77,21 @@ final class NewCommand implements Command {
         var protocolSourcePath = projectFolder.resolve(project.source()).toString();
         console.print("  " + new CommandLineBuilder("check").addArgument(protocolSourcePath));
         console.print("  mvn test, in the project's folder and with JDK 25");
+        return ExitCode.OK;
+    }
+
+    private static ExitCode writeService(Path projectFolder, Console console) throws IOException {
+        var name = projectNameOf(projectFolder);
+        requireEmptyOrAbsent(projectFolder);
+        var project = new ServiceProject(name);
+        project.writeTo(projectFolder);
+        console.print("Written to " + projectFolder + ":");
+        project.paths().forEach(path -> console.print("  " + path));
+        console.print("  " + ServiceProject.LIBRARY + "/ (the library)");
+        console.print("");
+        console.print("Next:");
+        console.print("  mvn package, in the project's folder and with JDK 25");
+        console.print("  start three replicas, as README.md shows");
         return ExitCode.OK;
     }
 

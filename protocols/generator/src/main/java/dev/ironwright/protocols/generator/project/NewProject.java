@@ -138,7 +138,7 @@ public final class NewProject {
                 .replace("{{artifact}}", name.artifactId());
     }
 
-    private static String readTemplateFile(String fileName) throws IOException {
+    static String readTemplateFile(String fileName) throws IOException {
         try (var stream = NewProject.class.getResourceAsStream(fileName)) {
             if (stream == null) {
                 throw new FileNotFoundException(

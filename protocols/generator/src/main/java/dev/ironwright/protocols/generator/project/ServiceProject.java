@@ -1,0 +1,108 @@
+package dev.ironwright.protocols.generator.project;
+
+import com.google.common.base.Verify;
+
+import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.Generator;
+import dev.ironwright.protocols.loader.Loader;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// A starter Maven project that replicates a small service. An unedited export of IronRSL is in a
+/// folder of its own, so that `generate` can prove or upgrade it.
+public final class ServiceProject {
+
+    /// The name of this template on the command line.
+    public static final String TEMPLATE = "service";
+
+    /// The model, and the folder of its export.
+    public static final String LIBRARY = "iron-rsl";
+
+    private static final List<String> TEMPLATE_PATHS =
+            List.of(
+                    "README.md",
+                    "src/main/java/service/Bank.java",
+                    "src/main/java/service/Main.java",
+                    "src/test/java/service/BankTest.java");
+
+    private static final Pattern NETTY_VERSION =
+            Pattern.compile("netty-handler</artifactId>\\s*<version>(.+?)<");
+
+    private final GeneratedProject library;
+    private final Map<String, String> textsByPath = new LinkedHashMap<>();
+
+    /// Creates the project in memory.
+    ///
+    /// @throws IOException if a template file cannot be read
+    public ServiceProject(ProjectName name) throws IOException {
+        library = Generator.generate(Loader.load(LIBRARY)).withRuntime();
+        var nettyVersion =
+                NETTY_VERSION
+                        .matcher(libraryFile("pom.xml"))
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1);
+        textsByPath.put("pom.xml", pom(name));
+        textsByPath.put(
+                "cluster.conf",
+                libraryFile("cluster.conf")
+                        + "\n# Nodes and clients of other services are rejected.\ncluster = "
+                        + name.artifactId()
+                        + "\n");
+        textsByPath.put(".gitignore", libraryFile(".gitignore"));
+        for (var path : TEMPLATE_PATHS) {
+            var text = NewProject.readTemplateFile(TEMPLATE + "/" + Path.of(path).getFileName());
+            textsByPath.put(
+                    path,
+                    text.replace("{{artifact}}", name.artifactId())
+                            .replace("{{netty}}", nettyVersion));
+        }
+    }
+
+    private String libraryFile(String path) {
+        return library.file(path).orElseThrow().text();
+    }
+
+    /// Derives the POM from the export's, so that both name the same libraries.
+    private String pom(ProjectName name) {
+        var replacements =
+                Map.of(
+                        "<groupId>.*(</groupId>\\s*<artifactId>)" + LIBRARY,
+                        "<groupId>service$1" + name.artifactId(),
+                        "<mainClass>[^<]*",
+                        "<mainClass>service.Main",
+                        "(\\s*<source>)src/main/runtime",
+                        "$1%1$s/src/main/java</source>$1%1$s/src/main/runtime".formatted(LIBRARY),
+                        "(?s)\\s*<execution>\\s*<id>test-runtime.*?</execution>",
+                        "");
+        var pom = libraryFile("pom.xml");
+        for (var replacement : replacements.entrySet()) {
+            var matcher = Pattern.compile(replacement.getKey()).matcher(pom);
+            Verify.verify(matcher.find(), "the export's POM lacks %s", replacement.getKey());
+            pom = matcher.replaceFirst(replacement.getValue());
+        }
+        return pom;
+    }
+
+    /// Returns the paths of the application's files.
+    public List<String> paths() {
+        return List.copyOf(textsByPath.keySet());
+    }
+
+    /// Writes the application and the library.
+    public void writeTo(Path folder) throws IOException {
+        for (var entry : textsByPath.entrySet()) {
+            var file = folder.resolve(entry.getKey());
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, entry.getValue());
+        }
+        library.writeTo(folder.resolve(LIBRARY));
+    }
+}
