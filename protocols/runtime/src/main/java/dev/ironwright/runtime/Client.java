@@ -1,5 +1,7 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.session.ResponseFuture;
+
 import dev.ironwright.runtime.internal.net.Endpoint;
 import dev.ironwright.runtime.internal.session.RequestTracker.PendingRequest;
 import dev.ironwright.runtime.internal.session.SessionPool;
@@ -131,9 +133,9 @@ public final class Client implements AutoCloseable {
     /// Sends a request asynchronously.
     ///
     /// @return the response; it completes on the client's I/O thread, so callbacks must not
-    ///   block
-    public CompletableFuture<byte[]> ask(byte[] request) {
-        var pendingRequest = new PendingRequest(request, new CompletableFuture<>());
+    ///   block. Cancelling it, or the result of its `thenApply`, ends the retransmissions
+public CompletableFuture<byte[]> ask(byte[] request) {
+        var pendingRequest = new PendingRequest(request, new ResponseFuture());
         if (request.length > MAX_REQUEST_BYTES) {
             return rejectTooLong("bytes", request.length, MAX_REQUEST_BYTES);
         }

@@ -72,10 +72,7 @@ public final class KeyValueClient {
             byte[] requestPrefix, byte[] requestSuffix, Function<byte[], T> replyDecoder) {
         var request = Arrays.copyOf(requestPrefix, requestPrefix.length + requestSuffix.length);
         System.arraycopy(requestSuffix, 0, request, requestPrefix.length, requestSuffix.length);
-        var reply = client.ask(request);
-        var decodedReply = reply.thenApply(replyDecoder);
-        var _ = decodedReply.whenComplete((_, _) -> reply.cancel(false));
-        return decodedReply;
+        return client.ask(request).thenApply(replyDecoder);
     }
 
     private static boolean keyExisted(byte[] reply) {

@@ -1,5 +1,7 @@
 package dev.ironwright.runtime;
 
+import java.util.Set;
+
 import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -175,4 +177,22 @@ final class ClientTest {
         tracker.onConnected(server);
         assertEquals(2, sent.size());
     }
+
+@Test
+void cancellingADecodedResponseRemovesItsQueuedRequest() throws Exception {
+var code = new EchoCode(0);
+try (var cluster = new LocalCluster(code, 1)) {
+cluster.stop(0);
+try (var client = Client.connect(code, cluster.configuration(), 1)) {
+var response = client.ask(new byte[1]);
+response.orTimeout(1, TimeUnit.HOURS).thenApply(it -> it.length).cancel(true);
+assertTrue(response.isCancelled());
+new KeyValueClient(client).get(new byte[1]).cancel(true);
+var last = client.ask(new byte[2]).thenApply(it -> it.length);
+cluster.start(0);
+assertEquals(2, last.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+assertEquals(Set.of(2), code.requestLengths);
+}
+}
+}
 }

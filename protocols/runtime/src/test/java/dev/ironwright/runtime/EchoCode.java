@@ -1,5 +1,8 @@
 package dev.ironwright.runtime;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +19,10 @@ public final class EchoCode implements HostCode {
 
     private final int others;
 
-    /// Creates servers that reply once one peer has received the request.
+/// The lengths of the requests that the sessions have sent.
+final Set<Integer> requestLengths = ConcurrentHashMap.newKeySet();
+
+/// Creates servers that reply once one peer has received the request.
     public EchoCode() {
         this(1);
     }
@@ -149,7 +155,7 @@ public final class EchoCode implements HostCode {
         }
     }
 
-    private static final class Session implements ClientSession {
+    private final class Session implements ClientSession {
 
         private final List<HostName> servers;
         private int preferred;
@@ -162,7 +168,8 @@ public final class EchoCode implements HostCode {
 
         @Override
         public List<Host.Sent> ask(byte[] request) {
-            number++;
+            requestLengths.add(request.length);
+number++;
             message =
                     ByteBuffer.allocate(Long.BYTES + request.length)
                             .putLong(number)
