@@ -333,16 +333,11 @@ public final class EmbeddedNode<S extends Record> implements AutoCloseable {
         if (!isClosed) {
             isClosed = true;
             stop();
-            // A hook may have interrupted this thread, which would abort the snapshot's I/O.
-            boolean wasInterrupted = Thread.interrupted();
             try {
                 server.close();
             } finally {
                 // Until now, the hook must keep the JVM alive.
                 ShutdownHook.remove(atExit);
-                if (wasInterrupted) {
-                    Thread.currentThread().interrupt();
-                }
             }
         }
     }

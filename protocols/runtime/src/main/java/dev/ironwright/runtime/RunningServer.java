@@ -262,14 +262,16 @@ public final class RunningServer implements AutoCloseable {
     /// @throws IOException if the journal or snapshot cannot be written
     @Override
     public void close() throws IOException {
+// An interrupt would close the journal's channels before the snapshot.
+boolean wasInterrupted = Thread.interrupted();
         statusPage.ifPresent(StatusPage::close);
         redisListener.ifPresent(RedisListener::close);
         try {
             transport.stop();
             hostLoop.close();
         } finally {
-            transport.close();
-            stepLog.ifPresent(StepLog::close);
+            transport.close(); stepLog.ifPresent(StepLog::close);
+if (wasInterrupted) { Thread.currentThread().interrupt(); }
         }
     }
 }

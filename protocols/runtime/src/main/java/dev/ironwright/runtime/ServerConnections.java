@@ -224,7 +224,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
         return endpoint.loop().inEventLoop();
     }
 
-    /// Closes all connections; waits until the thread has ended.
+    /// Closes all connections; any other thread waits until the I/O thread has ended.
     @Override
     public void close() {
         endpoint.close();

@@ -1,5 +1,8 @@
 package dev.ironwright.runtime;
 
+import java.nio.file.Files;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
 import java.util.Set;
 
 import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
@@ -193,6 +196,37 @@ cluster.start(0);
 assertEquals(2, last.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
 assertEquals(Set.of(2), code.requestLengths);
 }
+}
+}
+
+@Test
+void callbackCanCloseItsClient() throws Exception {
+var code = new EchoCode(0);
+try (var cluster = new LocalCluster(code, 1)) {
+cluster.stop(0);
+var client = Client.connect(code, cluster.configuration(), 1);
+var closed = client.ask(new byte[1]).thenRun(client::close);
+var pending = client.ask(new byte[2]);
+cluster.start(0);
+LocalCluster.await("the client's thread ends", client.endpoint().loop()::isTerminated);
+assertNull(closed.get());
+assertTrue(pending.isCompletedExceptionally());
+client.close();
+}
+}
+
+@Test
+void interruptedThreadClosesAClientAndAServerWithItsSnapshot() throws Exception {
+var code = new EchoCode(0);
+try (var cluster = new LocalCluster(code, 1, Optional.of(folder), _ -> Optional.empty());
+var client = Client.connect(code, cluster.configuration())) {
+assertArrayEquals(new byte[1], client.ask(new byte[1], TIMEOUT));
+Thread.currentThread().interrupt();
+} finally {
+assertTrue(Thread.interrupted());
+}
+try (var snapshots = Files.newDirectoryStream(folder.resolve("replica0"), "snapshot-*")) {
+assertTrue(snapshots.iterator().hasNext());
 }
 }
 }

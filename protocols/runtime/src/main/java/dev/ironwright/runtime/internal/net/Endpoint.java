@@ -238,7 +238,9 @@ public final class Endpoint implements AutoCloseable {
     /// Closes all connections and stops the thread, if this endpoint owns it.
     @Override
     public void close() {
-        if (ownsThread) {
+        if (ownsThread && loop.inEventLoop()) {
+var _ = shutDown(group); // A thread cannot wait for its own end.
+} else if (ownsThread) {
             // Netty logs a stack trace for a connection that is accepted during the shutdown.
             for (var listeningChannel : listeningChannels) {
                 if (listeningChannel.isOpen()) {
