@@ -1,9 +1,8 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.session.ResponseFuture;
-
 import dev.ironwright.runtime.internal.net.Endpoint;
 import dev.ironwright.runtime.internal.session.RequestTracker.PendingRequest;
+import dev.ironwright.runtime.internal.session.ResponseFuture;
 import dev.ironwright.runtime.internal.session.SessionPool;
 
 import java.io.IOException;
@@ -134,7 +133,7 @@ public final class Client implements AutoCloseable {
     ///
     /// @return the response; it completes on the client's I/O thread, so callbacks must not
     ///   block. Cancelling it, or the result of its `thenApply`, ends the retransmissions
-public CompletableFuture<byte[]> ask(byte[] request) {
+    public CompletableFuture<byte[]> ask(byte[] request) {
         var pendingRequest = new PendingRequest(request, new ResponseFuture());
         if (request.length > MAX_REQUEST_BYTES) {
             return rejectTooLong("bytes", request.length, MAX_REQUEST_BYTES);
@@ -269,7 +268,7 @@ public CompletableFuture<byte[]> ask(byte[] request) {
     private void dispatchQueuedRequests() {
         while (!isClosed
                 && !queuedRequests.isEmpty()
-                && sessionPool.connections().isAnyConnected()
+                && sessionPool.isReady()
                 && inFlightCount() < maxInFlight
                 && sessionPool.connections().window().hasRoom(inFlightCount())) {
             if (queuedRequests.element().response().isDone()) {

@@ -90,6 +90,8 @@ public final class RunningServer implements AutoCloseable {
         }
         redisListener.ifPresent(status::include);
         transport.attachAdminService(adminService);
+        transport.announceLeadership(() ->
+                hostLoop.host().replicaView().map(_ -> status.healthMonitor().leadsMajority()));
         transport.translateClients(
                 ClientTranslation.Versions.of(
                         ExportedSchema.of(setup.code().getClass()),
@@ -262,16 +264,19 @@ public final class RunningServer implements AutoCloseable {
     /// @throws IOException if the journal or snapshot cannot be written
     @Override
     public void close() throws IOException {
-// An interrupt would close the journal's channels before the snapshot.
-boolean wasInterrupted = Thread.interrupted();
+        // An interrupt would close the journal's channels before the snapshot.
+        boolean wasInterrupted = Thread.interrupted();
         statusPage.ifPresent(StatusPage::close);
         redisListener.ifPresent(RedisListener::close);
         try {
             transport.stop();
             hostLoop.close();
         } finally {
-            transport.close(); stepLog.ifPresent(StepLog::close);
-if (wasInterrupted) { Thread.currentThread().interrupt(); }
+            transport.close();
+            stepLog.ifPresent(StepLog::close);
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

@@ -51,6 +51,9 @@ public final class ServerConnections implements Executor, AutoCloseable {
         /// Called when a connection is established.
         void connected(HostName server);
 
+        /// Called before [#connected] if the server reports whether it leads.
+        default void greeted(HostName server, boolean isLeader) {}
+
         /// Called when a connection closes. Messages in flight may be lost.
         void disconnected(HostName server);
 
@@ -74,11 +77,11 @@ public final class ServerConnections implements Executor, AutoCloseable {
         var schema = code.map(it -> ExportedSchema.of(it.getClass()).current()).orElse(Schema.NONE);
         greeting =
                 new Greeting(
-                        Greeting.ClusterIdentity.of(configuration),
-                        firstClientName,
-                        sessionCount,
-                        random.nextLong(),
-                        MessageSignatures.of(schema).text());
+                                Greeting.ClusterIdentity.of(configuration),
+                                firstClientName,
+                                sessionCount,
+                                random.nextLong())
+                        .withMessages(MessageSignatures.of(schema).text());
     }
 
     /// Creates an instance that connects when [#start] is called.
@@ -269,6 +272,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
             }
             connectionsByServer.put(server, connection);
             errorsByServer.remove(server);
+            peerGreeting.isLeader().ifPresent(isLeader -> listener.greeted(server, isLeader));
             listener.connected(server);
             return MAX_RESPONSE_BYTES;
         }

@@ -34,6 +34,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 
 /// A [Transport] over TCP, whose I/O thread also runs the host loop.
 ///
@@ -66,6 +67,7 @@ public final class TcpTransport implements Transport, AutoCloseable {
     private final PauseGuard pauseGuard = new PauseGuard(System.nanoTime());
     private final Map<Connection, ClientTranslation> translations = new HashMap<>();
     private ClientTranslation.Versions versions = ClientTranslation.Versions.NONE;
+    private Supplier<Optional<Boolean>> leadership = Optional::empty;
     private @Nullable Runner runner;
     private @Nullable AdminService adminService;
     private boolean isTurnScheduled;
@@ -149,6 +151,11 @@ public final class TcpTransport implements Transport, AutoCloseable {
     /// Checks the clients' messages against the server's. Call it before [#start].
     void translateClients(ClientTranslation.Versions newVersions) {
         endpoint.loop().execute(() -> versions = newVersions);
+    }
+
+    /// Reports in each greeting whether this server leads. Call it before [#start].
+    void announceLeadership(Supplier<Optional<Boolean>> isLeader) {
+        endpoint.loop().execute(() -> leadership = isLeader);
     }
 
     private void dial(HostName server, InetSocketAddress serverAddress) {
@@ -325,7 +332,8 @@ public final class TcpTransport implements Transport, AutoCloseable {
             }
             registry.register(connection, peerGreeting);
             if (dialedServer == null) {
-                connection.send(0, greeting.withMessages(versions.server().text()).encode());
+                var response = greeting.withMessages(versions.server().text());
+                connection.send(0, response.withLeadership(leadership.get()).encode());
                 connection.flush();
             }
             if (isClient(peerGreeting.sender())) {

@@ -1,14 +1,10 @@
 package dev.ironwright.runtime;
 
-import java.nio.file.Files;
-import static org.junit.jupiter.api.Assertions.assertNull;
-
-import java.util.Set;
-
 import static dev.ironwright.runtime.LocalCluster.TIMEOUT;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,12 +16,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -181,52 +179,73 @@ final class ClientTest {
         assertEquals(2, sent.size());
     }
 
-@Test
-void cancellingADecodedResponseRemovesItsQueuedRequest() throws Exception {
-var code = new EchoCode(0);
-try (var cluster = new LocalCluster(code, 1)) {
-cluster.stop(0);
-try (var client = Client.connect(code, cluster.configuration(), 1)) {
-var response = client.ask(new byte[1]);
-response.orTimeout(1, TimeUnit.HOURS).thenApply(it -> it.length).cancel(true);
-assertTrue(response.isCancelled());
-new KeyValueClient(client).get(new byte[1]).cancel(true);
-var last = client.ask(new byte[2]).thenApply(it -> it.length);
-cluster.start(0);
-assertEquals(2, last.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-assertEquals(Set.of(2), code.requestLengths);
-}
-}
-}
+    @Test
+    void cancellingADecodedResponseRemovesItsQueuedRequest() throws Exception {
+        var code = new EchoCode(0);
+        try (var cluster = new LocalCluster(code, 1)) {
+            cluster.stop(0);
+            try (var client = Client.connect(code, cluster.configuration(), 1)) {
+                var response = client.ask(new byte[1]);
+                response.orTimeout(1, TimeUnit.HOURS).thenApply(it -> it.length).cancel(true);
+                assertTrue(response.isCancelled());
+                new KeyValueClient(client).get(new byte[1]).cancel(true);
+                var last = client.ask(new byte[2]).thenApply(it -> it.length);
+                cluster.start(0);
+                assertEquals(2, last.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+                assertEquals(Set.of(2), code.requestLengths);
+            }
+        }
+    }
 
-@Test
-void callbackCanCloseItsClient() throws Exception {
-var code = new EchoCode(0);
-try (var cluster = new LocalCluster(code, 1)) {
-cluster.stop(0);
-var client = Client.connect(code, cluster.configuration(), 1);
-var closed = client.ask(new byte[1]).thenRun(client::close);
-var pending = client.ask(new byte[2]);
-cluster.start(0);
-LocalCluster.await("the client's thread ends", client.endpoint().loop()::isTerminated);
-assertNull(closed.get());
-assertTrue(pending.isCompletedExceptionally());
-client.close();
-}
-}
+    @Test
+    void callbackCanCloseItsClient() throws Exception {
+        var code = new EchoCode(0);
+        try (var cluster = new LocalCluster(code, 1)) {
+            cluster.stop(0);
+            var client = Client.connect(code, cluster.configuration(), 1);
+            var closed = client.ask(new byte[1]).thenRun(client::close);
+            var pending = client.ask(new byte[2]);
+            cluster.start(0);
+            LocalCluster.await("the client's thread ends", client.endpoint().loop()::isTerminated);
+            assertNull(closed.get());
+            assertTrue(pending.isCompletedExceptionally());
+            client.close();
+        }
+    }
 
-@Test
-void interruptedThreadClosesAClientAndAServerWithItsSnapshot() throws Exception {
-var code = new EchoCode(0);
-try (var cluster = new LocalCluster(code, 1, Optional.of(folder), _ -> Optional.empty());
-var client = Client.connect(code, cluster.configuration())) {
-assertArrayEquals(new byte[1], client.ask(new byte[1], TIMEOUT));
-Thread.currentThread().interrupt();
-} finally {
-assertTrue(Thread.interrupted());
-}
-try (var snapshots = Files.newDirectoryStream(folder.resolve("replica0"), "snapshot-*")) {
-assertTrue(snapshots.iterator().hasNext());
-}
-}
+    @Test
+    void interruptedThreadClosesAClientAndAServerWithItsSnapshot() throws Exception {
+        var code = new EchoCode(0);
+        try (var cluster = new LocalCluster(code, 1, Optional.of(folder), _ -> Optional.empty());
+                var client = Client.connect(code, cluster.configuration())) {
+            assertArrayEquals(new byte[1], client.ask(new byte[1], TIMEOUT));
+            Thread.currentThread().interrupt();
+        } finally {
+            assertTrue(Thread.interrupted());
+        }
+        try (var snapshots = Files.newDirectoryStream(folder.resolve("replica0"), "snapshot-*")) {
+            assertTrue(snapshots.iterator().hasNext());
+        }
+    }
+
+    @Test
+    void newClientSendsFirstToTheServerThatGreetsItAsLeader() throws Exception {
+        var code = new EchoCode(0);
+        try (var cluster = new LocalCluster(code, 2)) {
+            cluster.stop(0);
+            cluster.stop(1);
+            var configuration = cluster.configuration();
+            var leader = cluster.server(1);
+            var transport = TcpTransport.listen(leader, configuration);
+            try (var server =
+                    RunningServer.start(code, leader, configuration, transport, _ -> {})) {
+                transport.announceLeadership(() -> Optional.of(true));
+                try (var client = Client.connect(code, configuration)) {
+                    assertArrayEquals(new byte[1], client.ask(new byte[1], TIMEOUT));
+                }
+                assertEquals(Set.of(leader), code.firstDestinations);
+                assertTrue(server.clientPacketCount() > 0);
+            }
+        }
+    }
 }

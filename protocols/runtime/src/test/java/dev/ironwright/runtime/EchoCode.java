@@ -1,14 +1,13 @@
 package dev.ironwright.runtime;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /// A test protocol whose servers echo a request after enough peers have received it.
@@ -19,10 +18,13 @@ public final class EchoCode implements HostCode {
 
     private final int others;
 
-/// The lengths of the requests that the sessions have sent.
-final Set<Integer> requestLengths = ConcurrentHashMap.newKeySet();
+    /// The servers to which the sessions have sent a request before any retry.
+    final Set<HostName> firstDestinations = ConcurrentHashMap.newKeySet();
 
-/// Creates servers that reply once one peer has received the request.
+    /// The lengths of the requests that the sessions have sent.
+    final Set<Integer> requestLengths = ConcurrentHashMap.newKeySet();
+
+    /// Creates servers that reply once one peer has received the request.
     public EchoCode() {
         this(1);
     }
@@ -169,13 +171,19 @@ final Set<Integer> requestLengths = ConcurrentHashMap.newKeySet();
         @Override
         public List<Host.Sent> ask(byte[] request) {
             requestLengths.add(request.length);
-number++;
+            firstDestinations.add(servers.get(preferred));
+            number++;
             message =
                     ByteBuffer.allocate(Long.BYTES + request.length)
                             .putLong(number)
                             .put(request)
                             .array();
             return List.of(new Host.Sent(servers.get(preferred), message));
+        }
+
+        @Override
+        public void prefer(HostName server) {
+            preferred = servers.indexOf(server);
         }
 
         @Override

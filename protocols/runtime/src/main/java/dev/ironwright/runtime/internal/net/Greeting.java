@@ -6,6 +6,7 @@ import dev.ironwright.runtime.HostName;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /// The first frame on a TCP connection, which identifies the sender and its cluster.
 ///
@@ -13,12 +14,14 @@ import java.util.Map;
 /// @param sessionCount the number of consecutive session names of a client; 1 for a server
 /// @param processId a random ID that distinguishes two processes with the same name
 /// @param messages the signatures of the sender's requests and replies; empty without a schema
+/// @param isLeader whether the sender leads; empty unless it is a server of a model with leaders
 public record Greeting(
         ClusterIdentity cluster,
         HostName sender,
         int sessionCount,
         long processId,
-        String messages) {
+        String messages,
+        Optional<Boolean> isLeader) {
 
     /// The maximum size of a greeting or refusal, in bytes.
     static final int MAX_BYTES = 1 << 16;
@@ -47,11 +50,15 @@ public record Greeting(
     }
 
     public Greeting(ClusterIdentity cluster, HostName sender, int sessionCount, long processId) {
-        this(cluster, sender, sessionCount, processId, "");
+        this(cluster, sender, sessionCount, processId, "", Optional.empty());
     }
 
     public Greeting withMessages(String signatures) {
-        return new Greeting(cluster, sender, sessionCount, processId, signatures);
+        return new Greeting(cluster, sender, sessionCount, processId, signatures, isLeader);
+    }
+
+    public Greeting withLeadership(Optional<Boolean> leads) {
+        return new Greeting(cluster, sender, sessionCount, processId, messages, leads);
     }
 
     public byte[] encode() {
@@ -68,6 +75,7 @@ public record Greeting(
         if (!messages.isEmpty()) {
             appendKeyValue(text, "messages", messages);
         }
+        isLeader.ifPresent(it -> appendKeyValue(text, "leader", it.toString()));
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -141,7 +149,8 @@ public record Greeting(
                     sender,
                     sessionCount,
                     Long.parseLong(valuesByKey.getOrDefault("process", "")),
-                    valuesByKey.getOrDefault("messages", ""));
+                    valuesByKey.getOrDefault("messages", ""),
+                    Optional.ofNullable(valuesByKey.get("leader")).map(Boolean::valueOf));
         } catch (NumberFormatException e) {
             throw new PeerRejectedException(
                     CloseReason.NO_HELLO, "the peer's greeting has an invalid number", e);

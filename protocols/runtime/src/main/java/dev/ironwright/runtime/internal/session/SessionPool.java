@@ -48,6 +48,7 @@ public final class SessionPool implements ServerConnections.Listener {
     /// The server that failed the last request, until a session replaces that request's.
     private @Nullable HostName lastFailingServer;
 
+    private final LeaderHint leaderHint = new LeaderHint();
     private int openSessionCount;
 
     /// Added to the clock's request numbers after a server has rejected them as too old.
@@ -71,6 +72,12 @@ public final class SessionPool implements ServerConnections.Listener {
 
     public int inFlightCount() {
         return openSessionCount - idleTrackers.size();
+    }
+
+    /// Returns whether requests can start: a server is connected, and no better one is expected.
+    public boolean isReady() {
+        return connections.isAnyConnected()
+                && !(trackers.isEmpty() && leaderHint.isExpected(System.nanoTime()));
     }
 
     public boolean isExhausted() {
@@ -99,6 +106,7 @@ public final class SessionPool implements ServerConnections.Listener {
                 ClientSession.open(
                         hostCode, sessionName, configuration.servers(), configuration.parameters());
         session.startAfter(firstRequestNumber());
+        leaderHint.leader().ifPresent(session::prefer);
         if (abandonedSession != null) {
             session.replace(abandonedSession);
             abandonedSession = null;
@@ -177,6 +185,11 @@ public final class SessionPool implements ServerConnections.Listener {
     }
 
     @Override
+    public void greeted(HostName server, boolean isLeader) {
+        leaderHint.onGreeting(server, isLeader, System.nanoTime());
+    }
+
+    @Override
     public void connected(HostName server) {
         openTrackers().forEach(tracker -> tracker.onConnected(server));
         onSessionAvailable.run();
@@ -184,6 +197,7 @@ public final class SessionPool implements ServerConnections.Listener {
 
     @Override
     public void disconnected(HostName server) {
+        leaderHint.onDisconnected(server);
         long nowNanos = System.nanoTime();
         openTrackers().forEach(tracker -> tracker.onDisconnected(server, nowNanos));
         idleTrackers.stream().filter(this::isUnusable).toList().forEach(this::endSession);
@@ -219,6 +233,7 @@ public final class SessionPool implements ServerConnections.Listener {
     private boolean deliverReply(RequestTracker tracker, HostName server, byte[] message) {
         var completionTask = tracker.receive(server, message, System.nanoTime());
         if (completionTask != null) {
+            tracker.leader().ifPresent(leaderHint::set);
             if (isUnusable(tracker)) {
                 endSession(tracker);
             } else {
