@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +23,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class FolderDisk implements Disk {
 
     private static final String LOCK_FILE_NAME = "lock";
+
+    /// The channels that hold this process's locks. Closing a second channel to one of their files
+    /// would release its lock, so none is opened.
+    private static final Map<Object, FileChannel> LOCKS_BY_FILE = new HashMap<>();
 
     private final Path folder;
     private final @Nullable FileChannel lockChannel;
@@ -34,19 +40,25 @@ public final class FolderDisk implements Disk {
     /// Creates the directory if necessary, and locks it.
     ///
     /// @throws IOException if it is already locked or inaccessible
-    public static FolderDisk open(Path folder) throws IOException {
+    public static synchronized FolderDisk open(Path folder) throws IOException {
         createDurably(folder.toAbsolutePath());
+        var lockFile = folder.resolve(LOCK_FILE_NAME);
+        LOCKS_BY_FILE.values().removeIf(channel -> !channel.isOpen());
+        if (Files.exists(lockFile) && LOCKS_BY_FILE.containsKey(keyOf(lockFile))) {
+            throw new IOException(
+                    "the data directory is in use by this process; close the server that has locked"
+                            + " "
+                            + folder);
+        }
         var lockChannel =
-                PrivateFiles.open(
-                        folder.resolve(LOCK_FILE_NAME),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE);
+                PrivateFiles.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (lockChannel.tryLock() != null) {
+                LOCKS_BY_FILE.put(keyOf(lockFile), lockChannel);
                 return new FolderDisk(folder, lockChannel);
             }
         } catch (OverlappingFileLockException _) {
-            // This process holds the lock. Reported below.
+            // A runtime in another class loader holds the lock. Reported below.
         } catch (IOException e) {
             lockChannel.close();
             throw e;
@@ -55,6 +67,11 @@ public final class FolderDisk implements Disk {
         throw new IOException(
                 "the data directory is in use by another process; stop the server that has locked "
                         + folder);
+    }
+
+    private static Object keyOf(Path file) throws IOException {
+        var key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        return key == null ? file.toRealPath() : key;
     }
 
     /// Opens a directory that other processes may use too, creating it if necessary.
