@@ -15,15 +15,31 @@ import com.google.gson.stream.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The JSON form of a request's components. A record is an object, an empty `Optional` is `null`,
 /// and a record of a sealed interface is an object whose only key is the name of its type.
 final class JsonValues {
+
+    /// Gson itself rounds a `long` that is out of range, and wraps a `short` or a `byte`.
+    private static final Map<Class<?>, Function<BigDecimal, Number>> EXACT_CONVERSIONS =
+            Map.of(
+                    long.class,
+                    BigDecimal::longValueExact,
+                    int.class,
+                    BigDecimal::intValueExact,
+                    short.class,
+                    BigDecimal::shortValueExact,
+                    byte.class,
+                    BigDecimal::byteValueExact);
 
     private static final Gson GSON =
             new GsonBuilder()
@@ -67,12 +83,40 @@ final class JsonValues {
         @SuppressWarnings("unchecked") // Each adapter is for the raw type that selects it.
         public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> token) {
             var type = token.getRawType();
+            var conversion =
+                    EXACT_CONVERSIONS.get(MethodType.methodType(type).unwrap().returnType());
+            if (conversion != null) {
+                return (TypeAdapter<T>) new IntegerAdapter(conversion).nullSafe();
+            }
             if (type == Optional.class && token.getType() instanceof ParameterizedType it) {
                 return (TypeAdapter<T>) new OptionalAdapter(it.getActualTypeArguments()[0]);
             }
             return type.isInterface() && type.isSealed()
                     ? (TypeAdapter<T>) new SealedAdapter(type)
                     : null;
+        }
+    }
+
+    private static final class IntegerAdapter extends TypeAdapter<Number> {
+        private final Function<BigDecimal, Number> conversion;
+
+        IntegerAdapter(Function<BigDecimal, Number> conversion) {
+            this.conversion = conversion;
+        }
+
+        @Override
+        public void write(JsonWriter out, Number value) throws IOException {
+            out.value(value);
+        }
+
+        @Override
+        public Number read(JsonReader in) throws IOException {
+            var text = in.nextString();
+            try {
+                return conversion.apply(new BigDecimal(text));
+            } catch (ArithmeticException | NumberFormatException e) {
+                throw new JsonParseException(text + " is not an integer within range", e);
+            }
         }
     }
 

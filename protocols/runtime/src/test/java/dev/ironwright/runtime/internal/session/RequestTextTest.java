@@ -73,4 +73,24 @@ class RequestTextTest {
                         () -> RequestText.parse(text, Request.class))
                 .getMessage();
     }
+
+    @Test
+    void integersAreExactOrRejected() {
+        record Add(int id, long total, byte small, Map<Long, Short> parts) {}
+        var extreme =
+                new Add(1, Long.MAX_VALUE, Byte.MIN_VALUE, Map.of(Long.MIN_VALUE, Short.MAX_VALUE));
+        assertEquals(extreme, RequestText.parse(RequestText.of(extreme), Add.class));
+        for (var values :
+                List.of(
+                        "9223372036854775808 0 {}",
+                        "9007199254740992.5 0 {}",
+                        "0 128 {}",
+                        "0 0 {\"1\":32768}",
+                        "0 0 {\"-9223372036854775809\":0}")) {
+            assertThrows(
+                    IllegalArgumentException.class,
+                    () -> RequestText.parse("Add " + values, Add.class),
+                    values);
+        }
+    }
 }
