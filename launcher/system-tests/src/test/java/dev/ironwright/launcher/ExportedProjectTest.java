@@ -130,6 +130,7 @@ class ExportedProjectTest {
         assertEquals(MODEL, read("model-sources/Store.java"));
         var readme = read("README.md");
         assertContains(readme, "StoreClientExample 'Put 7'", "StoreNode.start", "tls.key", TEST);
+assertContains(readme, "need **Netty 4.2**");
         for (var absent : List.of("redis", "replace SERVER", "add SERVER", "demonstration")) {
             assertFalse(readme.contains(absent), absent);
         }

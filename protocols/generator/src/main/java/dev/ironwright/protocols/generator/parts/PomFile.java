@@ -57,23 +57,25 @@ record PomFile(
                 </dependency>
             """;
 
+    static final String NETTY_VERSION = "4.2.21.Final";
+
     private static final String RUNTIME_DEPENDENCIES =
             """
                 <!-- Dependencies of dev.ironwright.runtime. -->
                 <dependency>
                   <groupId>io.netty</groupId>
                   <artifactId>netty-handler</artifactId>
-                  <version>4.2.21.Final</version>
+                  <version>{netty}</version>
                 </dependency>
                 <dependency>
                   <groupId>io.netty</groupId>
                   <artifactId>netty-transport-classes-epoll</artifactId>
-                  <version>4.2.21.Final</version>
+                  <version>{netty}</version>
                 </dependency>
                 <dependency>
                   <groupId>io.netty</groupId>
                   <artifactId>netty-transport-native-epoll</artifactId>
-                  <version>4.2.21.Final</version>
+                  <version>{netty}</version>
                   <classifier>linux-x86_64</classifier>
                   <scope>runtime</scope>
                 </dependency>
@@ -92,7 +94,8 @@ record PomFile(
                   <artifactId>jspecify</artifactId>
                   <version>1.0.1</version>
                 </dependency>
-            """;
+            """
+                    .replace("{netty}", NETTY_VERSION);
 
     private static final String RUNNABLE_JAR_PLUGINS =
             """

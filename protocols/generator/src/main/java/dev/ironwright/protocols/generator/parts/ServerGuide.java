@@ -121,13 +121,16 @@ record ServerGuide(
         %s
 
         `src/main/runtime` holds a copy of Ironwright's runtime, which provides networking and durable
-        storage. `src/test/runtime` holds its fault simulator.\
+        storage. `src/test/runtime` holds its fault simulator.
+
+        Servers and clients need **Netty 4.2**; the POM names %s. If your application's framework selects
+        4.1, import `io.netty:netty-bom` in its build or, with Spring Boot, set `netty.version`.\
         """
                 .formatted(
                         jarPath,
                         firstServer(),
                         String.join("\n", settingRows()),
-                        String.join("\n", commandRows()));
+                        String.join("\n", commandRows()), PomFile.NETTY_VERSION);
     }
 
     private List<String> settingRows() {

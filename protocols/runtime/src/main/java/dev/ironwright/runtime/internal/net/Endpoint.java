@@ -60,6 +60,7 @@ public final class Endpoint implements AutoCloseable {
     public interface HandlerFactory extends Function<Channel, ChannelHandler> {}
 
     public Endpoint(String threadName, Optional<Tls> tls) {
+        NettyVersion.requireSupported(Endpoint.class.getClassLoader());
         this.tls = tls;
         group = newSingleThreadGroup(threadName);
         loop = group.next();
@@ -239,8 +240,8 @@ public final class Endpoint implements AutoCloseable {
     @Override
     public void close() {
         if (ownsThread && loop.inEventLoop()) {
-var _ = shutDown(group); // A thread cannot wait for its own end.
-} else if (ownsThread) {
+            var _ = shutDown(group); // A thread cannot wait for its own end.
+        } else if (ownsThread) {
             // Netty logs a stack trace for a connection that is accepted during the shutdown.
             for (var listeningChannel : listeningChannels) {
                 if (listeningChannel.isOpen()) {
