@@ -5,14 +5,12 @@ import com.google.common.base.Throwables;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ClusterConfiguration;
 import dev.ironwright.runtime.HostCode;
-import dev.ironwright.runtime.HostName;
 
 import org.HdrHistogram.Histogram;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -22,13 +20,8 @@ final class LoadGenerator implements AutoCloseable {
     /// The response count and latencies, in milliseconds, of one reporting interval.
     ///
     /// @param lastResponse the latest response, if any
-    /// @param leader the server that sent it, if the protocol has a leader
     record IntervalStats(
-            long responseCount,
-            double medianMillis,
-            double p99Millis,
-            String lastResponse,
-            Optional<HostName> leader) {}
+            long responseCount, double medianMillis, double p99Millis, String lastResponse) {}
 
     private static final long MAX_LATENCY_MICROS = TimeUnit.MINUTES.toMicros(10);
     private static final int SIGNIFICANT_DIGITS = 3;
@@ -38,7 +31,6 @@ final class LoadGenerator implements AutoCloseable {
     private final byte[] repeatedRequest;
     private Histogram latencyHistogram = new Histogram(MAX_LATENCY_MICROS, SIGNIFICANT_DIGITS);
     private String lastResponse = "";
-    private Optional<HostName> leader = Optional.empty();
 
     LoadGenerator(HostCode hostCode, ClusterConfiguration configuration, byte[] repeatedRequest)
             throws IOException {
@@ -71,7 +63,6 @@ final class LoadGenerator implements AutoCloseable {
         latencyHistogram.recordValue(
                 Math.min(MAX_LATENCY_MICROS, TimeUnit.NANOSECONDS.toMicros(latencyNanos)));
         lastResponse = new String(response, StandardCharsets.UTF_8);
-        leader = client.leader();
     }
 
     /// Sends one additional request, and returns the response or an error message.
@@ -94,8 +85,7 @@ final class LoadGenerator implements AutoCloseable {
                 intervalLatencies.getTotalCount(),
                 intervalLatencies.getValueAtPercentile(50) / 1000.0,
                 intervalLatencies.getValueAtPercentile(99) / 1000.0,
-                lastResponse,
-                leader);
+                lastResponse);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.ironwright.launcher.run;
 
 import com.google.common.base.Splitter;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 import dev.ironwright.launcher.console.Console;
@@ -42,6 +43,7 @@ public final class LocalClusterMonitor {
     private final ServerProcesses servers;
     private final StatusDisplay screen;
     private final Set<HostName> killedServers = new HashSet<>();
+    private final Set<HostName> leaders = new HashSet<>();
     private final BlockingQueue<String> pendingCommands = new LinkedBlockingQueue<>();
     private Optional<LoadGenerator> loadGenerator = Optional.empty();
     private long longestTimerSeconds;
@@ -248,14 +250,20 @@ public final class LocalClusterMonitor {
                 .findFirst();
     }
 
+    /// Polls a server, and also records whether it leads.
     private String serverStateText(HostName server) {
         if (!servers.isRunning(server)) {
             return killedServers.contains(server)
                     ? "is stopped"
                     : "has exited: " + lastOutputLine(server);
         }
-        return servers.status(server)
-                .map(status -> status.getAsJsonObject("state"))
+        var status = servers.status(server);
+        if (status.map(it -> it.get("leader")).filter(JsonElement::getAsBoolean).isPresent()) {
+            leaders.add(server);
+        } else {
+            leaders.remove(server);
+        }
+        return status.map(it -> it.getAsJsonObject("state"))
                 .map(LocalClusterMonitor::formatFields)
                 .orElse(STARTING_STATUS);
     }
@@ -279,13 +287,11 @@ public final class LocalClusterMonitor {
     private String formatLoadStatus(
             long elapsedSeconds, LoadGenerator.IntervalStats intervalStats) {
         var serverNotes = new ArrayList<String>();
-        intervalStats
-                .leader()
-                .filter(servers::isRunning)
-                .ifPresent(leader -> serverNotes.add(leader + " leads"));
         for (var server : servers.configuration().servers()) {
             if (!servers.isRunning(server)) {
                 serverNotes.add(server + " " + serverStateText(server));
+            } else if (leaders.contains(server)) {
+                serverNotes.addFirst(server + " leads");
             }
         }
         var latencyText =

@@ -188,9 +188,9 @@ assertContains(readme, "need **Netty 4.2**");
         var warning = "Crash seems to model a fault";
         assertContains(generate(source).out(), warning);
         var model = folder.resolve("Store.java").toString();
-        assertContains(
-                Run.of("run", model, "--in-memory", "--for", "1s", "--request", "Get").err(),
-                warning);
+        var run = Run.of("run", model, "--in-memory", "--for", "1s", "--request", "Get");
+assertContains(run.err(), warning);
+assertFalse(run.out().contains(" leads"), run::out);
 
         assertFalse(
                 generate(source.replace("record Crash", "@Fault record Crash"))

@@ -168,4 +168,13 @@ class RunCommandTest {
         }
         assertEquals(0, Run.of("conform", folder.toString()).exit());
     }
+
+    @Test
+    void invalidRequestIsRejectedBeforeAnyServerStarts() {
+        var model = Path.of(System.getProperty("tests.root"), "samples/tutorial/Tickets.java");
+        var run = Run.of("run", model.toString(), "--request", "Resrve 1", "--for", "1s");
+        assertEquals(151, run.exit(), run::toString);
+        assertTrue(run.unwrappedErr().contains("write one of: Reserve"), run::err);
+        assertEquals("", run.out());
+    }
 }

@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,7 @@ record LocalClusterRun(
         return serverCountsByRole;
     }
 
-    /// Validates the parameters and warns of busy actions, before any server starts.
+    /// Validates the parameters and the request, and warns of busy actions.
     private void checkParameters(
             HostCode hostCode,
             Map<String, Integer> serverCountsByRole,
@@ -171,7 +172,23 @@ record LocalClusterRun(
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usageError(String.valueOf(e.getMessage()));
         }
+        if (loadedModel.instance().setup().serves() && parsedOptions.hasOption("--request")) {
+            checkRequest(hostCode, servers, parameters);
+        }
         RunCommand.warnOfBusyActions(hostCode, servers, parameters, console);
+    }
+
+    private void checkRequest(
+            HostCode hostCode, List<HostName> servers, Map<String, String> parameters) {
+        var allParameters = new HashMap<>(hostCode.parameters());
+        allParameters.putAll(parameters);
+        var session = hostCode.session(new HostName("client", 0), servers, allParameters);
+        try {
+            var _ = session.ask(clientRequest(parsedOptions).getBytes(StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usageError(
+                    String.valueOf(e.getMessage()), "Specify a valid request with --request.");
+        }
     }
 
     private List<String> headerLines(Map<String, Integer> serverCountsByRole, Path workFolder) {
