@@ -130,8 +130,14 @@ class ExportedProjectTest {
         assertEquals(MODEL, read("model-sources/Store.java"));
         var readme = read("README.md");
         assertContains(readme, "StoreClientExample 'Put 7'", "StoreNode.start", "tls.key", TEST);
-assertContains(readme, "need **Netty 4.2**");
-        for (var absent : List.of("redis", "replace SERVER", "add SERVER", "demonstration")) {
+        assertContains(readme, "need **Netty 4.2**");
+        for (var absent :
+                List.of(
+                        "redis",
+                        "replace SERVER",
+                        "add SERVER",
+                        "demonstration",
+                        "no client sent")) {
             assertFalse(readme.contains(absent), absent);
         }
     }
@@ -189,8 +195,8 @@ assertContains(readme, "need **Netty 4.2**");
         assertContains(generate(source).out(), warning);
         var model = folder.resolve("Store.java").toString();
         var run = Run.of("run", model, "--in-memory", "--for", "1s", "--request", "Get");
-assertContains(run.err(), warning);
-assertFalse(run.out().contains(" leads"), run::out);
+        assertContains(run.err(), warning);
+        assertFalse(run.out().contains(" leads"), run::out);
 
         assertFalse(
                 generate(source.replace("record Crash", "@Fault record Crash"))
@@ -269,5 +275,13 @@ assertFalse(run.out().contains(" leads"), run::out);
         assertContains(read("README.md"), "only a demonstration");
         assertFalse(read("README.md").contains("request TEXT"));
         assertContains(read("model-sources/dev/ironwright/samples/lock/Lock.java"), "class Lock");
+    }
+
+    @Test
+    void requestThatTheModelNeverSendsIsNamed() throws IOException {
+        var run = generate(MODEL.replace("self.id == 2", "self.id == 1"), "--no-simulation");
+        var warning = "no client sent in the search: Get.";
+        assertContains(run.out().replaceAll("\\s+", " "), warning);
+        assertContains(read("README.md"), warning, "The types of the replies are: `", "Reply`.");
     }
 }

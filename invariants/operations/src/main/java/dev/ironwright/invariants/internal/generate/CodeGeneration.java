@@ -21,6 +21,7 @@ import dev.ironwright.protocols.generator.UpgradePreview;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.generator.internal.TrialPlan;
+import dev.ironwright.protocols.generator.internal.TrialRequests;
 import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Loaded;
 
@@ -174,7 +175,8 @@ public record CodeGeneration(
         var instance = report.instance();
         var trial =
                 ServerTrial.of(project, instance, report.cells(), outputOptions.simulatesServers);
-        return Optional.of(new TrialReport(trial, instance.setup(), isViolated));
+        var unsentRequests = TrialRequests.unsentTypes(instance, report.cells());
+        return Optional.of(new TrialReport(trial, instance.setup(), isViolated, unsentRequests));
     }
 
     /// Adds the runtime, the model and the simulation test.

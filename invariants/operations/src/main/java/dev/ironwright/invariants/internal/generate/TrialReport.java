@@ -18,13 +18,16 @@ import java.util.Optional;
 ///
 /// @param isViolated whether the model fails its check. Its export already warns against
 ///   deployment, so a failure in the trial is only a further warning.
-record TrialReport(ServerTrial trial, Setup setup, boolean isViolated) {
+/// @param unsentRequests the request types that no client sent in the search
+record TrialReport(
+        ServerTrial trial, Setup setup, boolean isViolated, List<String> unsentRequests) {
 
     List<Sentence> notes() {
         var notes = new ArrayList<Sentence>();
         trial.timers().forEach(it -> notes.add(new Sentence(Severity.NEUTRAL, "timer: ", it)));
         notes.add(new Sentence(Severity.NEUTRAL, "simulation: ", summary()));
         trial.warnings().forEach(it -> notes.add(Sentence.caution("Warning: ", it)));
+        unsentWarning().ifPresent(it -> notes.add(Sentence.caution("Warning: ", it)));
         requestWarning().ifPresent(it -> notes.add(Sentence.caution("Warning: ", it)));
         failure()
                 .filter(_ -> isViolated)
@@ -35,6 +38,21 @@ record TrialReport(ServerTrial trial, Setup setup, boolean isViolated) {
 
     /// Adds the test that repeats the trial, and reports the trial in the README.
     GeneratedProject addTo(GeneratedProject project) {
+        var warning = unsentWarning().map("\n\n**Warning:** "::concat).orElse("");
+        return replaceInReadme(
+                withTrial(project), Readme.AFTER_CHECKED, warning + Readme.AFTER_CHECKED);
+    }
+
+    private Optional<String> unsentWarning() {
+        if (unsentRequests.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "real clients can send requests that no client sent in the search: %s. Let the model's clients send them, or raise its bounds."
+                        .formatted(String.join(", ", unsentRequests)));
+    }
+
+    private GeneratedProject withTrial(GeneratedProject project) {
         var withRequest =
                 trial.plan().requests().stream()
                         .filter(request -> printable(request).equals(request))

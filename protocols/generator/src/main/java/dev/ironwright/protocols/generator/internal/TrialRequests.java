@@ -14,6 +14,7 @@ import dev.ironwright.runtime.simulation.TrialRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -40,6 +41,18 @@ public final class TrialRequests {
                         service != null && service.when().isEmpty()
                                 ? TrialRun.KEY_VALUE_REQUESTS
                                 : List.of());
+    }
+
+    /// Returns the names of the request types that occur in none of the steps.
+    public static List<String> unsentTypes(Instance instance, Iterable<Cell> cells) {
+        var unsent = new LinkedHashSet<Class<?>>();
+        instance.setup()
+                .clients()
+                .ifPresent(it -> unsent.addAll(new ClientMessages(it).requests()));
+        for (var steps = cells.iterator(); !unsent.isEmpty() && steps.hasNext(); ) {
+            messagesOf(steps.next()).map(Message::getClass).forEach(unsent::remove);
+        }
+        return unsent.stream().map(Class::getSimpleName).toList();
     }
 
     private static List<String> select(Clients clients, Iterable<Cell> cells) {

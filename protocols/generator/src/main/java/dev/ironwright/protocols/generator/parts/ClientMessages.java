@@ -40,14 +40,19 @@ public record ClientMessages(Clients declaration) {
     }
 
     /// Returns the records of the requests.
-    List<Class<?>> requests() {
+    public List<Class<?>> requests() {
         return recordsOf(declaration.request());
+    }
+
+    /// Returns the records of the replies.
+    List<Class<?>> replies() {
+        return recordsOf(declaration.reply());
     }
 
     /// Checks that every request and reply starts with the request's number. Its name must be the
     /// same everywhere, so that the client never overwrites another component with it.
     void checkNumbers() {
-        var records = Stream.concat(requests().stream(), recordsOf(declaration.reply()).stream());
+        var records = Stream.concat(requests().stream(), replies().stream());
         var first = requests().getFirst();
         records.forEach(type -> {
             var components = Records.components(type);

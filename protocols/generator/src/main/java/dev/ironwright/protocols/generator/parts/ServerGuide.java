@@ -130,7 +130,8 @@ record ServerGuide(
                         jarPath,
                         firstServer(),
                         String.join("\n", settingRows()),
-                        String.join("\n", commandRows()), PomFile.NETTY_VERSION);
+                        String.join("\n", commandRows()),
+                        PomFile.NETTY_VERSION);
     }
 
     private List<String> settingRows() {
@@ -182,7 +183,8 @@ record ServerGuide(
         ## Sending requests
 
         `%1$s` is a thread-safe client. It finds a server that responds, and resends a request until
-        it times out. If an action throws on a request, the client gets a `RequestFailedException`.
+        it times out. If the action that receives a request throws, the client gets a `RequestFailedException`.
+        If a later action throws, such as one that applies a replicated request, the request times out.
 
         ```java
         try (var client = %1$s.connect(Path.of("cluster.conf"))) {
@@ -215,12 +217,17 @@ record ServerGuide(
                         """
                         Each type of request has a method: %s. As text, a request is the name of its
                         record, followed by the components after its number as JSON values.
+                        The types of the replies are: %s.
 
                         """
                                 .formatted(
                                         codeList(
                                                 messages.requests().stream()
                                                         .map(ClientFile::methodName)
+                                                        .toList()),
+                                        codeList(
+                                                messages.replies().stream()
+                                                        .map(layout::shortName)
                                                         .toList())))
                 .orElse("");
     }
