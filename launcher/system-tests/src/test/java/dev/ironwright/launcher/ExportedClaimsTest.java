@@ -23,6 +23,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Tests what `generate` records and requires of a model's claims.
 @Tag("integration")
@@ -380,5 +382,27 @@ class ExportedClaimsTest {
         assertFalse(claim.get("coversServers").getAsBoolean());
         var readme = Files.readString(project().resolve("README.md"));
         assertTrue(readme.contains("weak fairness of Ask"), readme);
+    }
+
+    @Test
+    void manyClaimsAreSummarizedInTheReadmeAndListedInTheirOwnFile() throws IOException {
+        var claim =
+                "/// "
+                        + "A long comment. ".repeat(70)
+                        + "\n"
+                        + "record Below%1$d(At<Gate> gate) implements Invariant { public boolean"
+                        + " holds() { return gate.state().number < %1$d; } }\n";
+        var claims =
+                IntStream.range(2, 12).mapToObj(claim::formatted).collect(Collectors.joining());
+        var run = generate(MODEL.replace("/// Either", claims + "/// Either"), "--no-simulation");
+        assertEquals(0, run.exit(), run::toString);
+        assertTrue(readme().contains("| **holds** | 11 claims |"), readme());
+        assertTrue(readme().contains("No claim is proved in this export."), readme());
+        assertFalse(readme().contains("Below7"), readme());
+        var report = project().resolve("CLAIMS.md");
+        assertTrue(Files.readString(report).contains("| `Below7` | A long comment."));
+
+        assertEquals(0, generate(MODEL, "--keep --no-simulation").exit());
+        assertFalse(Files.exists(report));
     }
 }

@@ -5,12 +5,14 @@ import com.google.common.collect.Multimaps;
 import dev.ironwright.invariants.internal.prove.ContractsSection;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.generator.GeneratedFile;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.parts.Readme;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Sources;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -25,6 +27,16 @@ final class VerificationReadme {
             "[`%1$s`](%1$s) has a copy of the checked model, which the build does not use."
                     .formatted(ModelSourceCopy.FOLDER);
 
+    /// A longer report of the claims gets a file of its own, which the README summarizes.
+    private static final int MAX_INLINE_LENGTH = 10_000;
+
+    private static final String REPORT_FILE = "CLAIMS.md";
+    private static final int MAX_NAMED_CLAIMS = 8;
+
+    private static final String PROOF_ADVICE =
+            "No claim is proved in this export. To attempt a proof and record it here, repeat the\n"
+                    + "`generate` command below with `--prove`.";
+
     private VerificationReadme() {}
 
     static GeneratedProject addTo(
@@ -36,40 +48,95 @@ final class VerificationReadme {
         var links =
                 sources.linksTo(
                         Values.map(verification.claims(), Verification.VerifiedClaim::name));
-        var paragraphs = Values.concat(List.of("## Claims", SOURCES_NOTE), sources.lemmaNotes());
-        var introduction = String.join("\n\n", paragraphs) + "\n\n";
-        return project.withText(
-                "README.md",
-                text ->
-                        text.replace(
-                                Readme.CHECKED,
-                                introduction
-                                        + sections(verification, links, model.sources())
-                                        + Readme.CHECKED));
+        var blocks = new ArrayList<>(List.of("## Claims", SOURCES_NOTE));
+        blocks.addAll(sources.lemmaNotes());
+        if (evidence.proofs().isEmpty()
+                && verification.failures().isEmpty()
+                && verification.claims().stream()
+                        .anyMatch(Verification.VerifiedClaim::isProvable)) {
+            blocks.add(PROOF_ADVICE);
+        }
+        var report = sections(verification, links, model.sources());
+        boolean isLong = report.length() > MAX_INLINE_LENGTH;
+        blocks.add(isLong ? summary(verification) : report);
+        blocks.add(Readme.CHECKED);
+        var result =
+                project.withText(
+                        "README.md",
+                        text -> text.replace(Readme.CHECKED, String.join("\n\n", blocks)));
+        return isLong
+                ? result.withFile(new GeneratedFile(REPORT_FILE, "# Claims\n\n" + report + "\n"))
+                : result;
+    }
+
+    private static String summary(Verification verification) {
+        var blocks = new ArrayList<>(alerts(verification));
+        blocks.addAll(theorem(verification, "in " + REPORT_FILE));
+        var rows =
+                new ArrayList<>(
+                        List.of(
+                                "| status | claims | cover the servers' settings |",
+                                "|---|---|---|"));
+        Multimaps.index(verification.claims(), it -> it.status().label())
+                .asMap()
+                .forEach((status, claims) -> rows.add(summaryRow(status, claims)));
+        blocks.add(String.join("\n", rows));
+        blocks.add(
+                """
+                A claim that *holds* was checked only within bounds. The claims are about the model: the generated
+                code and the runtime are tested, not proved. [%1$s](%1$s) has each claim with its bounds,
+                assumptions and conditions, the warnings, and the parts that are trusted.\
+                """
+                        .formatted(REPORT_FILE));
+        return String.join("\n\n", blocks);
+    }
+
+    private static String summaryRow(String status, Collection<Verification.VerifiedClaim> claims) {
+        var names =
+                claims.stream().map(it -> "`" + it.name() + "`").collect(Collectors.joining(", "));
+        long coveringCount =
+                claims.stream().filter(Verification.VerifiedClaim::coversServers).count();
+        boolean isConditional = claims.stream().anyMatch(it -> it.condition().isPresent());
+        return "| **%s** | %s | %s of %s%s |"
+                .formatted(
+                        status,
+                        claims.size() > MAX_NAMED_CLAIMS ? claims.size() + " claims" : names,
+                        coveringCount,
+                        claims.size(),
+                        isConditional ? ", under conditions" : "");
+    }
+
+    private static List<String> alerts(Verification verification) {
+        return Values.concat(
+                Values.map(
+                        verification.failures(),
+                        it -> "**Do not deploy this code.** " + escaped(it)),
+                Values.map(verification.doubts(), it -> "**In doubt.** " + escaped(it)));
+    }
+
+    private static List<String> theorem(Verification verification, String assumptionsLocation) {
+        var proved =
+                Values.filter(
+                        verification.claims(),
+                        it ->
+                                verification.theorem().contains(it.name())
+                                        && it.status().verdict().isProved());
+        if (proved.isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                "**Theorem.** In all executions of the model, under the assumptions %s:"
+                        .formatted(assumptionsLocation),
+                list(Values.map(proved, VerificationReadme::statementOf)));
     }
 
     private static String sections(
             Verification verification, Map<String, String> links, Sources sources) {
-        var blocks = new ArrayList<String>();
-        verification
-                .failures()
-                .forEach(failure -> blocks.add("**Do not deploy this code.** " + escaped(failure)));
-        verification.doubts().forEach(doubt -> blocks.add("**In doubt.** " + escaped(doubt)));
+        var blocks = new ArrayList<>(alerts(verification));
         if (verification.claims().isEmpty()) {
             blocks.add("The model has no claims, so nothing about its behaviour was verified.");
         } else {
-            var theorem =
-                    Values.filter(
-                            verification.claims(),
-                            it ->
-                                    verification.theorem().contains(it.name())
-                                            && it.status().verdict().isProved());
-            if (!theorem.isEmpty()) {
-                blocks.add(
-                        "**Theorem.** In all executions of the model, under the assumptions below"
-                                + " the table:");
-                blocks.add(list(Values.map(theorem, VerificationReadme::statementOf)));
-            }
+            blocks.addAll(theorem(verification, "below the table"));
             blocks.add(table(verification.claims(), links));
             blocks.add(
                     "A claim that *holds* was checked only at the given bounds. The fourth column"
@@ -104,7 +171,7 @@ final class VerificationReadme {
         blocks.add(list(Verification.TESTED));
         blocks.add("These are trusted:");
         blocks.add(list(verification.trusted()));
-        return String.join("\n\n", blocks) + "\n\n";
+        return String.join("\n\n", blocks);
     }
 
     private static String statementOf(Verification.VerifiedClaim claim) {
