@@ -39,6 +39,9 @@ final class JournalWriter {
         this.journal = journal;
         this.transport = transport;
         this.counters = counters;
+        if (journal instanceof NoJournal) {
+            host.digests.ignoreOutput();
+        }
     }
 
     /// Makes a step log wait for the journal, if the host has one.

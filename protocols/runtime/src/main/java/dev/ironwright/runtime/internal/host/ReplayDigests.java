@@ -21,6 +21,7 @@ public final class ReplayDigests {
     private static final int[] BYTE_HASH_WEIGHTS = new Random(1).ints(256).toArray();
 
     private final CRC32C crc = new CRC32C();
+    private boolean digestsOutput = true;
     private int outputDigest;
     private int lastStateSizeBytes;
     private long journalBytesSinceDigest;
@@ -40,8 +41,16 @@ public final class ReplayDigests {
         return LargeStack.call(host.state()::get);
     }
 
+    /// Stops hashing messages, for a host that has no journal to replay.
+    public void ignoreOutput() {
+        digestsOutput = false;
+    }
+
     /// Adds messages to the output digest. A message to a server may contain a saved state.
     void addToOutputDigest(List<Host.Sent> messages, Set<HostName> servers) {
+        if (!digestsOutput) {
+            return;
+        }
         // A broadcast is hashed once for all of its recipients.
         byte[] lastServerMessage = null;
         int lastServerHash = 0;

@@ -1,6 +1,7 @@
 package dev.ironwright.runtime.internal.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostName;
@@ -35,5 +36,16 @@ class ReplayDigestsTest {
         var shared = new ReplayDigests();
         shared.addToOutputDigest(messages, servers);
         assertEquals(separate.takeOutputDigest(), shared.takeOutputDigest());
+    }
+
+    @Test
+    void outputIsHashedUnlessItIsIgnored() {
+        var digests = new ReplayDigests();
+        var messages = List.of(new Host.Sent(new HostName("client", 1), new byte[] {1}));
+        digests.addToOutputDigest(messages, Set.of());
+        assertNotEquals(0, digests.takeOutputDigest());
+        digests.ignoreOutput();
+        digests.addToOutputDigest(messages, Set.of());
+        assertEquals(0, digests.takeOutputDigest());
     }
 }
