@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--seeded …] [--lemmas …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--microraft] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--seeded …] [--lemmas …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
@@ -10,6 +10,7 @@
 # --large       instead: throughput and memory of the large IronRSL and IronKV models, SECONDS each
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
+# --microraft   instead: only the comparison with MicroRaft, with and without deduplication; 3 minutes
 # --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
 # --idle        instead: CPU use and leader changes of three idle servers of MODEL; 2 minutes
 # --spark       instead: Spark against a local search, with a projection; 3 minutes
@@ -43,7 +44,8 @@ while [ $# -gt 0 ]; do
   --write) write=yes ;;
   --allocation) allocation=yes ;;
   --tuples) tuples=yes ;;
-  --servers) servers=yes ;;
+  --servers) servers=servers ;;
+  --microraft) servers=microraft ;;
   --stores) stores=yes ;;
   --idle) idle=$2 && shift ;;
   --spark) spark=yes ;;
@@ -169,13 +171,13 @@ if [ -n "$servers" ]; then
   {
     "$JAVA_HOME/bin/java" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC \
       -cp "$here/target/start/classes:$(cat "$here/target/classpath")" \
-      dev.ironwright.benchmarks.servers.ServerSpeed "$here/target/servers" "$work/json"
+      dev.ironwright.benchmarks.servers.ServerSpeed "$here/target/servers" "$work/json" "$servers"
     echo
-    echo "Three processes on loopback. Measured with \`./ironwright bench --servers\`"
+    echo "Three processes on loopback. Measured with \`./ironwright bench --$servers\`"
     machine
   } >"$work/report"
   cat "$work/report" "$work/json"
-  [ -z "$write" ] || put servers <"$work/report"
+  [ -z "$write" ] || [ "$servers" = microraft ] || put servers <"$work/report"
   exit
 fi
 

@@ -42,6 +42,7 @@ public final class MicroRaftServer implements Transport.Listener {
     private final TcpTransport transport;
     private final RaftMessageCodec messageCodec;
     private final RaftNode raftNode;
+    private final boolean deduplicates;
     private final Set<HostName> connectedPeers = new HashSet<>();
 
     /// Identifies a member of the Raft group by its host name.
@@ -55,6 +56,8 @@ public final class MicroRaftServer implements Transport.Listener {
     private MicroRaftServer(HostName ownHostName, ClusterConfiguration configuration)
             throws IOException {
         this.ownHostName = ownHostName;
+        deduplicates =
+                Boolean.parseBoolean(configuration.parameters().get(MicroRaftCode.DEDUPLICATES));
         transport = TcpTransport.listen(ownHostName, configuration);
         var members = configuration.servers().stream().map(RaftMember::new).toList();
         messageCodec = new RaftMessageCodec(RAFT_GROUP_ID, members, new DefaultRaftModelFactory());
@@ -66,7 +69,10 @@ public final class MicroRaftServer implements Transport.Listener {
                         .setConfig(RAFT_CONFIG)
                         .setExecutor(new TransportThreadExecutor(transport))
                         .setTransport(new RaftTransport())
-                        .setStateMachine(new CounterStateMachine())
+                        .setStateMachine(
+                                deduplicates
+                                        ? new DeduplicatingCounter()
+                                        : new CounterStateMachine())
                         .build();
         transport.start(
                 configuration,
@@ -116,7 +122,10 @@ public final class MicroRaftServer implements Transport.Listener {
             return;
         }
         long sequenceNumber = ByteBuffer.wrap(frame).getLong();
-        var request = Arrays.copyOfRange(frame, Long.BYTES, frame.length);
+        var request =
+                deduplicates
+                        ? DeduplicatingCounter.operationOf(source.index(), frame)
+                        : Arrays.copyOfRange(frame, Long.BYTES, frame.length);
         var _ =
                 raftNode.<Long>replicate(request)
                         .whenComplete((response, failure) -> {
@@ -181,7 +190,7 @@ public final class MicroRaftServer implements Transport.Listener {
         }
     }
 
-    /// The replicated state machine, which counts client requests.
+    /// The replicated state machine, which counts client requests, and a retry again.
     private static final class CounterStateMachine implements StateMachine {
 
         private long requestCount;

@@ -27,7 +27,8 @@ import java.util.Map;
 
 /// Measures generated servers and MicroRaft, in turn, and prints two tables in Markdown.
 ///
-/// Arguments: a folder for compiled servers, and an output file for the results as JSON.
+/// Arguments: a folder for compiled servers, and an output file for the results as JSON. A
+/// third argument `microraft` selects only that comparison.
 public final class ServerSpeed {
 
     private static final Duration WARM_UP_TIME = Duration.ofSeconds(20);
@@ -51,6 +52,8 @@ public final class ServerSpeed {
     private static final String IN_MEMORY_LABEL = "IronRSL in memory, 64 clients";
     private static final String ON_DISK_LABEL = "IronRSL on disk, 64 clients";
     private static final String MICRO_RAFT_LABEL = "MicroRaft 0.7 in memory, 64 clients";
+    private static final String DEDUPLICATING_LABEL =
+            "MicroRaft 0.7 in memory, deduplicating, 64 clients";
     private static final String KV_SET_LABEL = "IronKV in memory, SET, 64 clients";
     private static final String KV_GET_LABEL = "IronKV in memory, GET, 64 clients";
     private static final String FEW_KEYS_LABEL = "IronRSL on disk, 100 keys, 64 clients";
@@ -97,8 +100,10 @@ public final class ServerSpeed {
         var benchmarkSuite = new ServerSpeed(Path.of(arguments[0]));
         benchmarkSuite.runIfTimeRemains(
                 "Comparison with MicroRaft, 64 clients", benchmarkSuite::compareWithMicroRaft);
-        benchmarkSuite.runIfTimeRemains("IronKV", benchmarkSuite::measureKeyValueStore);
-        benchmarkSuite.runIfTimeRemains("Large state", benchmarkSuite::measureLargeState);
+        if (arguments.length < 3 || !arguments[2].equals("microraft")) {
+            benchmarkSuite.runIfTimeRemains("IronKV", benchmarkSuite::measureKeyValueStore);
+            benchmarkSuite.runIfTimeRemains("Large state", benchmarkSuite::measureLargeState);
+        }
         System.out.println(benchmarkSuite.markdownTables());
         Files.writeString(Path.of(arguments[1]), benchmarkSuite.resultsAsJson());
     }
@@ -123,13 +128,23 @@ public final class ServerSpeed {
                 var onDiskCluster =
                         ironRslProgram.startCluster(Map.of(), true, INCREMENT_WORKLOAD);
                 var microRaftCluster =
-                        microRaftProgram.startCluster(Map.of(), false, INCREMENT_WORKLOAD)) {
+                        microRaftProgram.startCluster(Map.of(), false, INCREMENT_WORKLOAD);
+                var deduplicatingCluster =
+                        microRaftProgram.startCluster(
+                                Map.of(MicroRaftCode.DEDUPLICATES, "true"),
+                                false,
+                                INCREMENT_WORKLOAD)) {
             var clustersByLabel = new LinkedHashMap<String, BenchmarkCluster>();
             clustersByLabel.put(IN_MEMORY_LABEL, inMemoryCluster);
             clustersByLabel.put(MICRO_RAFT_LABEL, microRaftCluster);
+            clustersByLabel.put(DEDUPLICATING_LABEL, deduplicatingCluster);
             clustersByLabel.put(ON_DISK_LABEL, onDiskCluster);
             measureAlternately(clustersByLabel);
             recordThroughputRatio("IronRSL / MicroRaft", IN_MEMORY_LABEL, MICRO_RAFT_LABEL);
+            recordThroughputRatio(
+                    "IronRSL / MicroRaft, both deduplicating",
+                    IN_MEMORY_LABEL,
+                    DEDUPLICATING_LABEL);
             recordThroughputRatio("on disk / in memory", ON_DISK_LABEL, IN_MEMORY_LABEL);
             figuresByLabel.put(
                     "IronRSL in memory, 1 client",
