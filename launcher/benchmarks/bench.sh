@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Compares Ironwright's end-to-end run time with SPIN, TLC and the machine's random memory read rate.
-#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--microraft] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--seeded …] [--lemmas …]
+#     bench.sh [--only NAME] [--repeat N] [--tlc JAR] [--write] [--ports FOLDER] [--watch] [--allocation] [--tuples] [--large SECONDS] [--growth N] [--servers] [--microraft] [--against BUILD] [--stores] [--idle MODEL] [--spark] [--editor] [--caches …] [--lock …] [--stalls] [--bugs …] [--seeded …] [--lemmas …]
 # --only        runs only the workloads whose name contains NAME
 # --repeat      runs per workload; medians are printed (default: 3)
 # --tlc         tla2tools.jar, or another jar with tlc2.TLC: runs TLC too, once, with two workers and its usage statistics off
@@ -11,6 +11,7 @@
 # --growth      instead: two-phase-commit with 5 to N resource managers, time and memory for each state
 # --servers     instead: generated servers and MicroRaft; 5 minutes
 # --microraft   instead: only the comparison with MicroRaft, with and without deduplication; 3 minutes
+# --against     instead: IronRSL's throughput against a commit or a built checkout, in five pairs; 3 minutes
 # --stores      instead: IronRSL against Redis and etcd, which must be on the PATH; 3 minutes
 # --idle        instead: CPU use and leader changes of three idle servers of MODEL; 2 minutes
 # --spark       instead: Spark against a local search, with a projection; 3 minutes
@@ -31,7 +32,7 @@ root=$(cd "$here/../.." && pwd)
 
 usage() { sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$0"; }
 
-only='' ports='' watch='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' stores='' idle='' start='' spark='' caches='' lock='' editor=''
+only='' ports='' watch='' repeat=3 write='' allocation='' tuples='' large='' growth='' tlc='' servers='' against='' stores='' idle='' start='' spark='' caches='' lock='' editor=''
 while [ $# -gt 0 ]; do
   case $1 in
   --only) only=$2 && shift ;;
@@ -46,6 +47,7 @@ while [ $# -gt 0 ]; do
   --tuples) tuples=yes ;;
   --servers) servers=servers ;;
   --microraft) servers=microraft ;;
+  --against) against=${2:?give a commit or a built checkout} && shift ;;
   --stores) stores=yes ;;
   --idle) idle=$2 && shift ;;
   --spark) spark=yes ;;
@@ -101,6 +103,28 @@ if [ -n "$start" ]; then
     echo $(($(date +%s%3N) - begun)) >>"$work/listed"
   done
   echo "The window with its library is drawn after $(middle <"$work/drawn") ms, and \"list\" takes $(middle <"$work/listed") ms, $(machine)"
+  exit
+fi
+
+if [ -n "$against" ]; then
+  jar=launcher/target/ironwright/ironwright.jar
+  baseline=$against
+  if [ ! -d "$baseline" ]; then
+    commit=$(git -C "$root" rev-parse --verify "$against^{commit}")
+    baseline=$work/checkout
+    git clone -q --shared --no-checkout "$root" "$baseline"
+    git -C "$baseline" checkout -q --detach "$commit"
+    "$baseline/ironwright" list >/dev/null
+  fi
+  baseline=$(cd "$baseline" && pwd)
+  [ -f "$baseline/$jar" ] || { say "$baseline is not built. Run its ./ironwright first."; exit 2; }
+  "$root/ironwright" list >/dev/null
+  "$JAVA_HOME/bin/javac" -proc:none -d "$work/classes" -cp "$baseline/$jar" -sourcepath "$here/src/main/java" \
+    "$here/src/main/java/dev/ironwright/benchmarks/servers/BuildComparison.java"
+  "$JAVA_HOME/bin/java" -cp "$work/classes" dev.ironwright.benchmarks.servers.BuildComparison "$work" "$baseline/$jar" "$root/$jar"
+  echo
+  echo "Three servers in memory, and 64 clients. Measured with \`./ironwright bench --against $against\`"
+  machine
   exit
 fi
 
