@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /// Checks the rules for the manual that `docs/contributing.md` states.
@@ -77,6 +78,17 @@ class ManualRulesTest {
             long words = Pattern.compile("\\w\\S*").matcher(prose).results().count();
             assertTrue(words <= MAX_GUIDE_WORDS, guide + " has " + words + " words");
         }
+    }
+
+    @Test
+    void usersPagesLinkToNoDecision() throws IOException {
+        var linkingPages = new TreeSet<String>();
+        for (var page : filesIn("docs", ".md")) {
+            if (Files.readString(page).contains("](decisions/")) {
+                linkingPages.add(page.getFileName().toString());
+            }
+        }
+        assertEquals(Set.of("README.md", "architecture.md", "contributing.md"), linkingPages);
     }
 
     @Test
