@@ -15,9 +15,6 @@ import java.util.Optional;
 /// number followed by a payload.
 public final class MicroRaftCode implements HostCode {
 
-    /// The parameter that makes the servers execute a repeated request only once.
-    public static final String DEDUPLICATES = "deduplicates";
-
     @Override
     public String protocol() {
         return "microraft";
@@ -30,7 +27,7 @@ public final class MicroRaftCode implements HostCode {
 
     @Override
     public Map<String, String> parameters() {
-        return Map.of(DEDUPLICATES, "false");
+        return Map.of();
     }
 
     @Override

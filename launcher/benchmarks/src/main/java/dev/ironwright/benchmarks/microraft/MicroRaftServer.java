@@ -34,6 +34,9 @@ import java.util.function.Consumer;
 /// servers. It runs on the transport's I/O thread.
 public final class MicroRaftServer implements Transport.Listener {
 
+    /// The system property that makes a server execute a repeated request only once.
+    public static final String DEDUPLICATES = "deduplicates";
+
     private static final String RAFT_GROUP_ID = "counter";
     private static final RaftConfig RAFT_CONFIG =
             RaftConfig.newBuilder().setMaxPendingLogEntryCount(100_000).build();
@@ -42,7 +45,7 @@ public final class MicroRaftServer implements Transport.Listener {
     private final TcpTransport transport;
     private final RaftMessageCodec messageCodec;
     private final RaftNode raftNode;
-    private final boolean deduplicates;
+    private final boolean deduplicates = Boolean.getBoolean(DEDUPLICATES);
     private final Set<HostName> connectedPeers = new HashSet<>();
 
     /// Identifies a member of the Raft group by its host name.
@@ -56,8 +59,6 @@ public final class MicroRaftServer implements Transport.Listener {
     private MicroRaftServer(HostName ownHostName, ClusterConfiguration configuration)
             throws IOException {
         this.ownHostName = ownHostName;
-        deduplicates =
-                Boolean.parseBoolean(configuration.parameters().get(MicroRaftCode.DEDUPLICATES));
         transport = TcpTransport.listen(ownHostName, configuration);
         var members = configuration.servers().stream().map(RaftMember::new).toList();
         messageCodec = new RaftMessageCodec(RAFT_GROUP_ID, members, new DefaultRaftModelFactory());

@@ -65,16 +65,12 @@ public final class ServerSpeed {
     private final long startNanos = System.nanoTime();
     private final BenchmarkCluster.ServerProgram ironRslProgram;
     private final BenchmarkCluster.ServerProgram ironKvProgram;
-    private final BenchmarkCluster.ServerProgram microRaftProgram;
     private final Map<String, BenchmarkFigures> figuresByLabel = new LinkedHashMap<>();
     private final Map<String, Double> derivedMetrics = new LinkedHashMap<>();
 
     private ServerSpeed(Path classCacheFolder) throws Exception {
         ironRslProgram = generateProgram("iron-rsl", classCacheFolder);
         ironKvProgram = generateProgram("iron-kv", classCacheFolder);
-        microRaftProgram =
-                new BenchmarkCluster.ServerProgram(
-                        new MicroRaftCode(), microRaftCommand(ironRslProgram.command()));
     }
 
     private static BenchmarkCluster.ServerProgram generateProgram(
@@ -83,12 +79,14 @@ public final class ServerSpeed {
         return new BenchmarkCluster.ServerProgram(servers.code(), servers.command());
     }
 
-    /// Returns a command that starts a MicroRaft server. The JVM options and class path are
-    /// copied from the given command.
-    private static List<String> microRaftCommand(List<String> command) {
+    /// Starts MicroRaft servers with the JVM options and class path of IronRSL's.
+    private BenchmarkCluster startMicroRaft(boolean deduplicates) throws Exception {
+        var command = ironRslProgram.command();
         var arguments = new ArrayList<>(command.subList(0, command.indexOf("-cp") + 2));
+        arguments.add("-D" + MicroRaftServer.DEDUPLICATES + "=" + deduplicates);
         arguments.add(MicroRaftServer.class.getName());
-        return arguments;
+        return new BenchmarkCluster.ServerProgram(new MicroRaftCode(), arguments)
+                .startCluster(Map.of(), false, INCREMENT_WORKLOAD);
     }
 
     /// One benchmark of the suite. Its failure does not stop the others.
@@ -127,13 +125,8 @@ public final class ServerSpeed {
                         ironRslProgram.startCluster(Map.of(), false, INCREMENT_WORKLOAD);
                 var onDiskCluster =
                         ironRslProgram.startCluster(Map.of(), true, INCREMENT_WORKLOAD);
-                var microRaftCluster =
-                        microRaftProgram.startCluster(Map.of(), false, INCREMENT_WORKLOAD);
-                var deduplicatingCluster =
-                        microRaftProgram.startCluster(
-                                Map.of(MicroRaftCode.DEDUPLICATES, "true"),
-                                false,
-                                INCREMENT_WORKLOAD)) {
+                var microRaftCluster = startMicroRaft(false);
+                var deduplicatingCluster = startMicroRaft(true)) {
             var clustersByLabel = new LinkedHashMap<String, BenchmarkCluster>();
             clustersByLabel.put(IN_MEMORY_LABEL, inMemoryCluster);
             clustersByLabel.put(MICRO_RAFT_LABEL, microRaftCluster);
