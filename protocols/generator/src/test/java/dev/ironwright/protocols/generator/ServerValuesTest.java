@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.sun.management.ThreadMXBean;
 
 import dev.ironwright.protocols.Values;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
@@ -291,6 +295,22 @@ class ServerValuesTest {
     }
 
     @Test
+    void stringsAreEncodedAcrossBuffers() throws Exception {
+        var random = Seeds.random(4);
+        var writerType = codec.getClassLoader().loadClass("large.runtime.ByteWriter");
+        var writer = writerType.getConstructor().newInstance();
+        var expected = new ByteArrayOutputStream();
+        for (int i = 0; i < 1000; i++) {
+            var text = "a".repeat(random.nextInt(1 << random.nextInt(17))) + "é".repeat(i % 2);
+            writerType.getMethod("string", String.class).invoke(writer, text);
+            new DataOutputStream(expected).writeInt(text.getBytes(UTF_8).length);
+            expected.writeBytes(text.getBytes(UTF_8));
+        }
+        assertArrayEquals(
+                expected.toByteArray(), (byte[]) writerType.getMethod("bytes").invoke(writer));
+    }
+
+    @Test
     void updatingAndPublishingDecodedCollectionsCopiesNone() {
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         var states = new ReadOnlyStates<Record>();
@@ -317,7 +337,8 @@ class ServerValuesTest {
     @Test
     void changeDetectionComparesOnlyWhatChanged() {
         var keys = Values.map(Values.range(0, LARGE), id -> new Labelled(0, id));
-        var map = call(serverValues, "put", Values.mapOf(keys, it -> it), keys.getFirst(), 1);
+        var initial = call(serverValues, "mapOf", keys, Function.identity());
+        var map = call(serverValues, "put", initial, keys.getFirst(), 1);
         var last = keys.getLast();
         var shifted = call(serverValues, "put", call(serverValues, "remove", map, last), -1, 1);
         var changed = call(serverValues, "put", map, last, 1);

@@ -7,6 +7,10 @@ import java.util.TreeMap;
 /// Encodes values in the big-endian binary format that [ByteReader] decodes.
 public final class ByteWriter {
 
+    /// A large state fills many buffers of this size, which is cheaper than doubling one.
+    private static final int BUFFER_BYTES = 1 << 14;
+
+    private FullBuffer full;
     private byte[] bytes = new byte[128];
     private int size;
 
@@ -16,20 +20,43 @@ public final class ByteWriter {
         void write(ByteWriter to, T value);
     }
 
+    /// A full buffer, whose contents start at `offset` in the result.
+    private record FullBuffer(FullBuffer previous, int offset, byte[] bytes, int size) {}
+
     /// Returns a copy of the bytes written so far.
     public byte[] bytes() {
-        return Arrays.copyOf(bytes, size);
+        if (full == null) {
+            return Arrays.copyOf(bytes, size);
+        }
+        var all = new byte[Math.addExact(offset(), size)];
+        System.arraycopy(bytes, 0, all, offset(), size);
+        for (var buffer = full; buffer != null; buffer = buffer.previous) {
+            System.arraycopy(buffer.bytes, 0, all, buffer.offset, buffer.size);
+        }
+        return all;
     }
 
-    /// Reserves `count` bytes and returns their offset.
+    private int offset() {
+        return full == null ? 0 : Math.addExact(full.offset, full.size);
+    }
+
+    /// Reserves `count` bytes and returns their offset in the current buffer.
     private int room(int count) {
-        int at = size;
-        size = Math.addExact(size, count);
-        if (size > bytes.length) {
-            int doubled = (int) Math.min(2L * bytes.length, Integer.MAX_VALUE - 8);
-            bytes = Arrays.copyOf(bytes, Math.max(size, doubled));
+        if (count > bytes.length - size) {
+            grow(count);
         }
-        return at;
+        size += count;
+        return size - count;
+    }
+
+    private void grow(int count) {
+        if (size < BUFFER_BYTES / 2) {
+            bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, count), 2 * size));
+        } else {
+            full = new FullBuffer(full, offset(), bytes, size);
+            bytes = new byte[Math.max(count, BUFFER_BYTES)];
+            size = 0;
+        }
     }
 
     /// Writes the tag that identifies a subtype of a sealed type.
@@ -82,9 +109,23 @@ public final class ByteWriter {
     }
 
     public void string(String value) {
-        var utf8 = ByteStrings.encode(value);
-        int32(utf8.length);
-        raw(utf8);
+        // ASCII needs no temporary array.
+        int start = room(Math.addExact(Integer.BYTES, value.length()));
+        size = start;
+        int32(value.length());
+        int at = room(value.length());
+        int bits = 0;
+        for (int i = 0; i < value.length(); i++) {
+            char next = value.charAt(i);
+            bits |= next;
+            bytes[at + i] = (byte) next;
+        }
+        if (bits >= 0x80) {
+            size = start;
+            var utf8 = ByteStrings.encode(value);
+            int32(utf8.length);
+            raw(utf8);
+        }
     }
 
     private void raw(byte[] value) {

@@ -311,7 +311,13 @@ public final class SessionHost implements Host {
     }
 
     private static byte[] encode(byte[] wrappedState, byte[] sessionTable) {
-        return new ByteWriter(64)
+        // A buffer of the exact size is never copied.
+        int size =
+                Long.BYTES
+                        + ByteWriter.varLongLength(wrappedState.length)
+                        + ByteWriter.varLongLength(sessionTable.length)
+                        + sessionTable.length;
+        return new ByteWriter(Math.addExact(size, wrappedState.length))
                 .putLong(SNAPSHOT_MAGIC)
                 .putBytes(wrappedState)
                 .putBytes(sessionTable)
