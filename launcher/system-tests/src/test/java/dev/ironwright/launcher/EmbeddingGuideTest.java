@@ -93,12 +93,13 @@ class EmbeddingGuideTest {
 
     @Test
     void guideQuotesTheModel() throws IOException {
-        var model = Files.readString(MODEL).replaceAll("\\s+", " ");
+        var sources = Files.readString(MODEL) + Files.readString(GrowingStateTest.STOCK);
+        var model = sources.replaceAll("\\s+", " ");
         var guide = Files.readString(ROOT.resolve("docs/embedding.md"));
         var quotes = Pattern.compile("(?s)```java\n(?!package)(.*?)```").matcher(guide).results();
         var lines = quotes.flatMap(quote -> quote.group(1).lines()).toList();
         assertTrue(lines.size() > 5, lines::toString);
-        lines.forEach(line -> assertTrue(model.contains(line.replace(" … }", "")), line));
+        lines.forEach(line -> assertTrue(model.contains(line.strip().replace(" … }", "")), line));
         assertTrue(application().lines().count() <= 42);
     }
 

@@ -5,7 +5,7 @@ import org.pcollections.TreePMap;
 import java.util.Map;
 
 /// Creates immutable sorted maps that share structure, so updates take logarithmic time. They
-/// hold a server's tables, which are too large to copy in every step as `Values.put` does.
+/// hold a server's tables, which are too large to copy in every step.
 final class PersistentMaps {
 
     private PersistentMaps() {}

@@ -5,7 +5,7 @@ import org.pcollections.TreePMap;
 import java.util.Map;
 
 /// Immutable maps that share structure, so updates take logarithmic time. They hold the logs and
-/// tables of a server, which are too large to copy in every step as `Values.put` does.
+/// tables of a server, which are too large to copy in every step.
 final class Persistent {
 
     private Persistent() {}
