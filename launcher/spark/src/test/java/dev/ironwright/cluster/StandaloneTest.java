@@ -12,6 +12,7 @@ import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Verdict;
 
 import org.apache.spark.SparkConf;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import java.util.jar.Manifest;
 
 /// Tests searches on a standalone master whose workers register after the search has started.
 @Timeout(600)
+@Tag("long")
 class StandaloneTest {
 
     @TempDir Path folder;
