@@ -1,7 +1,5 @@
 package dev.ironwright.runtime;
 
-import dev.ironwright.runtime.internal.machine.MachineAdapter;
-
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -20,9 +18,6 @@ public final class StateMachines {
                 var enclosingRecord = recordsToVisit.remove();
                 for (var component : enclosingRecord.getClass().getRecordComponents()) {
                     var componentValue = invokeAccessible(component.getAccessor(), enclosingRecord);
-                    if (componentValue instanceof MachineAdapter it) {
-                        return Optional.of(it.binding().canonicalText(it.state()));
-                    }
                     var type = component.getType();
                     if (type.isInterface()
                             && !type.isSealed()

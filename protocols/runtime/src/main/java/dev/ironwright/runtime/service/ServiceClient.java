@@ -47,9 +47,7 @@ public final class ServiceClient<C, R> implements AutoCloseable {
     public CompletableFuture<R> submitAsync(C command) {
         var response =
                 client.ask(encode(command)).orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        var reply = response.thenApply(this::decode);
-        var _ = reply.whenComplete((_, _) -> response.cancel(false));
-        return reply;
+        return response.thenApply(this::decode);
     }
 
     private byte[] encode(C command) {

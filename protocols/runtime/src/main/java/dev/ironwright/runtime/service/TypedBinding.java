@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 @SuppressWarnings("unchecked") // Values are read with the machine's type arguments.
 final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements MachineBinding<M> {
 
-    private final ValueTypes types = new ValueTypes();
+    private final ValueTypes types;
     private final Type stateType;
     private final Type commandType;
     private final Type replyType;
@@ -30,11 +30,8 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
         stateType = ValueTypes.argument(declared, 0);
         commandType = ValueTypes.argument(declared, 1);
         replyType = ValueTypes.argument(declared, 2);
-        types.add(stateType, "the state");
-        types.add(commandType, "a command");
-        types.add(replyType, "a reply");
-        // The copy is unmodifiable, so a machine that mutates fails at once, and at every replica.
-        initial = readState(canonicalText(given));
+        types = new ValueTypes(stateType, commandType, replyType);
+        initial = given;
         var saved = save(initial);
         if (!save(restore(saved)).equals(saved)) {
             throw new IllegalArgumentException(
@@ -63,36 +60,25 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
         if (applied == null || applied.next() == null) {
             throw new IllegalStateException("the state machine returned no state");
         }
-        return new Result<>(
-                applied.next(),
-                ValueWriter.toJson(applied.reply(), replyType, ValueWriter.Order.CANONICAL));
+        return new Result<>(applied.next(), ValueWriter.toJson(applied.reply(), replyType));
     }
 
     @Override
     public String save(M machine) {
-        return ValueWriter.toJson(machine, stateType, ValueWriter.Order.ITERATION);
+        return ValueWriter.toJson(machine, stateType);
     }
 
     @Override
     public M restore(String saved) {
         try {
-            return readState(initial.migrate(saved));
+            var state = ValueReader.fromJson(initial.migrate(saved), stateType);
+            return (M) Objects.requireNonNull(state, "the state is null");
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "%s. Undo that change, or convert the stored state in %s.migrate(String)"
+                    "%s. Undo that change, or convert the stored state in %s.migrate(String). For another service, use an empty data folder"
                             .formatted(e.getMessage(), initial.getClass().getSimpleName()),
                     e);
         }
-    }
-
-    private M readState(String json) {
-        return (M)
-                Objects.requireNonNull(ValueReader.fromJson(json, stateType), "the state is null");
-    }
-
-    @Override
-    public String canonicalText(M machine) {
-        return ValueWriter.toJson(machine, stateType, ValueWriter.Order.CANONICAL);
     }
 
     @Override
@@ -102,11 +88,11 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
 
     @Override
     public String fingerprint() {
-        return types.description() + "\n" + canonicalText(initial);
+        return types.description() + "\n" + save(initial);
     }
 
     String encodeCommand(C command) {
-        return ValueWriter.toJson(command, commandType, ValueWriter.Order.ITERATION);
+        return ValueWriter.toJson(command, commandType);
     }
 
     @SuppressWarnings("NullAway") // The reply is null only if the machine returned null.

@@ -3,7 +3,8 @@ package dev.ironwright.runtime.service;
 /// The immutable state of a replicated service, and how commands change it.
 ///
 /// States, commands and replies are records, sealed interfaces of records, enums, collections and
-/// scalars. They are stored as JSON, by the names of their components.
+/// scalars. They are stored as JSON, by the names of their components. The state's collections
+/// must be PCollections, such as `TreePMap`, `TreePSet` and `PVector`.
 ///
 /// @param <M> the type that implements this interface
 /// @param <C> the type of the commands

@@ -23,6 +23,7 @@ import java.time.OffsetDateTime;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -69,6 +70,7 @@ final class ValueTypes {
 
     private final Set<Class<?>> classes = new LinkedHashSet<>();
     private final Set<String> declarations = new TreeSet<>();
+    private boolean isInState;
 
     private static Map<Class<?>, Function<String, ?>> scalars() {
         var parsers = new HashMap<Class<?>, Function<String, ?>>();
@@ -124,11 +126,22 @@ final class ValueTypes {
         return ((ParameterizedType) type).getActualTypeArguments()[index];
     }
 
+    /// Adds the types of a machine.
+    ///
+    /// @throws IllegalArgumentException if one of their parts is not supported
+    ValueTypes(Type state, Type command, Type reply) {
+        // A record is visited once, so the stricter rules come first.
+        isInState = true;
+        add(state, "the state");
+        isInState = false;
+        add(command, "a command");
+        add(reply, "a reply");
+    }
+
     /// Adds a type and its parts.
     ///
     /// @param place names the use of the type, for errors
-    /// @throws IllegalArgumentException if one of them is not supported
-    void add(Type type, String place) {
+    private void add(Type type, String place) {
         declarations.add(place + " " + type.getTypeName());
         var raw = rawClass(type);
         if (SCALARS.containsKey(raw)) {
@@ -163,6 +176,14 @@ final class ValueTypes {
     private void addArguments(Type type, String place) {
         require(type instanceof ParameterizedType, type, place, "add its type arguments");
         var raw = rawClass(type);
+        // A restored copy may differ from a JDK collection in its order, or in being modifiable.
+        boolean isImmutable =
+                raw == Optional.class || raw.getPackage().equals(PVector.class.getPackage());
+        require(
+                isImmutable || !isInState,
+                type,
+                place,
+                "the state's collections must be immutable and ordered, so " + replacementFor(raw));
         var first = rawClass(argument(type, 0));
         boolean isSorted =
                 SortedMap.class.isAssignableFrom(raw) || SortedSet.class.isAssignableFrom(raw);
@@ -181,13 +202,16 @@ final class ValueTypes {
 
     private static String replacementFor(Class<?> type) {
         if (Map.class.isAssignableFrom(type)) {
-            return "use TreePMap, OrderedPMap, SortedMap or Map";
+            return "use TreePMap or OrderedPMap from org.pcollections";
         }
         if (Set.class.isAssignableFrom(type)) {
-            return "use TreePSet, OrderedPSet, SortedSet or Set";
+            return "use TreePSet or OrderedPSet from org.pcollections";
+        }
+        if (Date.class.isAssignableFrom(type) || type.getPackageName().equals("java.time")) {
+            return "use Instant, Duration, LocalDate or OffsetDateTime";
         }
         return type.isArray() || Collection.class.isAssignableFrom(type)
-                ? "use PVector or List"
+                ? "use PVector from org.pcollections"
                 : "use a record, an enum or a sealed interface of records";
     }
 

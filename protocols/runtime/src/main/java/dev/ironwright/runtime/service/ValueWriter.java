@@ -26,26 +26,16 @@ final class ValueWriter {
     /// UTF-8 cannot encode these.
     private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
 
-    /// How the entries of a value that is declared as `Set` or `Map` are listed.
-    enum Order {
-        /// As it iterates, so that a restored copy iterates alike.
-        ITERATION,
-        /// Sorted, so that the text does not depend on the process.
-        CANONICAL
-    }
-
     private final JsonWriter out;
-    private final Order order;
 
-    private ValueWriter(JsonWriter out, Order order) {
+    private ValueWriter(JsonWriter out) {
         this.out = out;
-        this.order = order;
     }
 
-    static String toJson(@Nullable Object value, Type type, Order order) {
+    static String toJson(@Nullable Object value, Type type) {
         var text = new StringWriter();
         try {
-            new ValueWriter(new JsonWriter(text), order).write(value, type);
+            new ValueWriter(new JsonWriter(text)).write(value, type);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -121,7 +111,8 @@ final class ValueWriter {
         out.endArray();
     }
 
-    private Collection<?> inOrder(Collection<?> elements, Type container) {
+    /// Sorts a value that is declared as `Set` or `Map`, whose order may depend on the process.
+    private static Collection<?> inOrder(Collection<?> elements, Type container) {
         var comparator = elements instanceof SortedSet<?> it ? it.comparator() : null;
         if (comparator != null && !comparator.equals(ValueTypes.naturalOrder())) {
             throw new IllegalArgumentException(
@@ -129,11 +120,11 @@ final class ValueWriter {
                             .formatted(container.getTypeName()));
         }
         var raw = ValueTypes.rawClass(container);
-        if (order == Order.ITERATION || (raw != Set.class && raw != Map.class)) {
+        if (raw != Set.class && raw != Map.class) {
             return elements;
         }
         var type = ValueTypes.argument(container, 0);
-        Comparator<Object> byText = Comparator.comparing(it -> toJson(it, type, order));
+        Comparator<Object> byText = Comparator.comparing(it -> toJson(it, type));
         boolean isComparable = Comparable.class.isAssignableFrom(ValueTypes.rawClass(type));
         var byValue = Comparator.nullsFirst(ValueTypes.naturalOrder()).thenComparing(byText);
         return elements.stream().sorted(isComparable ? byValue : byText).toList();

@@ -9,6 +9,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.pcollections.OrderedPMap;
+import org.pcollections.OrderedPSet;
 import org.pcollections.PMap;
 import org.pcollections.PVector;
 import org.pcollections.TreePMap;
@@ -19,14 +21,13 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,7 +47,7 @@ class TypedBindingTest {
 
     record Dot() implements Figure {}
 
-    record Group(List<Figure> parts, Optional<String> name) implements Figure {}
+    record Group(PVector<Figure> parts, Optional<String> name) implements Figure {}
 
     record Scalars(
             long count,
@@ -58,13 +59,13 @@ class TypedBindingTest {
             String text) {}
 
     record Drawing(
-            Map<Figure, Set<Long>> figures,
+            OrderedPMap<Figure, OrderedPSet<Long>> figures,
             TreePMap<String, Scalars> notes,
             PVector<Colour> colours)
             implements TypedMachine<Drawing, Figure, Map<Figure, Set<Long>>> {
         @Override
         public Applied<Drawing, Map<Figure, Set<Long>>> apply(Figure command) {
-            return new Applied<>(this, figures);
+            return new Applied<>(this, Map.copyOf(figures));
         }
 
         @Override
@@ -74,7 +75,7 @@ class TypedBindingTest {
     }
 
     private static final Drawing EMPTY =
-            new Drawing(Map.of(), TreePMap.empty(), TreePVector.empty());
+            new Drawing(OrderedPMap.empty(), TreePMap.empty(), TreePVector.empty());
 
     private final TypedBinding<Drawing, Figure, Map<Figure, Set<Long>>> binding =
             new TypedBinding<>(EMPTY);
@@ -92,21 +93,22 @@ class TypedBindingTest {
             case 1 -> random.nextBoolean() ? Colour.RED : Colour.GREEN;
             default ->
                     new Group(
-                            Stream.generate(() -> randomFigure(random))
-                                    .limit(random.nextInt(4))
-                                    .toList(),
+                            TreePVector.from(
+                                    Stream.generate(() -> randomFigure(random))
+                                            .limit(random.nextInt(4))
+                                            .toList()),
                             Optional.of(randomText(random)).filter(_ -> random.nextBoolean()));
         };
     }
 
     private static Drawing randomDrawing(Random random) {
-        var figures = new LinkedHashMap<Figure, Set<Long>>();
+        var figures = new LinkedHashMap<Figure, OrderedPSet<Long>>();
         var notes = EMPTY.notes;
         for (double size :
                 List.of(Double.NaN, -0.0, Double.NEGATIVE_INFINITY, random.nextGaussian())) {
             figures.put(
                     randomFigure(random),
-                    new HashSet<>(random.longs(random.nextInt(5)).boxed().toList()));
+                    OrderedPSet.from(random.longs(random.nextInt(5)).boxed().toList()));
             var price = BigDecimal.valueOf(random.nextLong(), random.nextInt(-5, 5));
             var time = Instant.ofEpochMilli(random.nextLong());
             notes =
@@ -121,7 +123,7 @@ class TypedBindingTest {
                                     time,
                                     randomText(random)));
         }
-        return new Drawing(figures, notes, TreePVector.singleton(Colour.GREEN));
+        return new Drawing(OrderedPMap.from(figures), notes, TreePVector.singleton(Colour.GREEN));
     }
 
     @Test
@@ -140,12 +142,14 @@ class TypedBindingTest {
     /// Journals hold the digests of replies, so these texts must never change.
     @Test
     void formatIsStableAndRepliesAreSorted() {
-        var figures = new LinkedHashMap<Figure, Set<Long>>();
-        figures.put(new Dot(), new LinkedHashSet<>(List.of(10L, 9L)));
-        figures.put(Colour.GREEN, Set.of());
+        var figures = new LinkedHashMap<Figure, OrderedPSet<Long>>();
+        figures.put(new Dot(), OrderedPSet.from(List.of(10L, 9L)));
+        figures.put(Colour.GREEN, OrderedPSet.empty());
         var note = new Scalars(1, 0.5, '<', true, new BigDecimal("1.50"), Instant.EPOCH, null);
-        var drawing = new Drawing(figures, TreePMap.singleton("a", note), EMPTY.colours);
-        var command = binding.encodeCommand(new Group(List.of(), Optional.empty()));
+        var drawing =
+                new Drawing(
+                        OrderedPMap.from(figures), TreePMap.singleton("a", note), EMPTY.colours);
+        var command = binding.encodeCommand(new Group(TreePVector.empty(), Optional.empty()));
 
         assertEquals("{'Group':{'parts':[],'name':null}}", command.replace('"', '\''));
         assertEquals(
@@ -207,30 +211,35 @@ class TypedBindingTest {
     record Unsupported(
             PMap<String, String> ofUnknownOrder,
             HashMap<String, String> mutable,
+            Map<String, String> possiblyMutable,
+            TreePMap<String, Optional<List<String>>> mutableInside,
+            SortedSet<String> possiblyATreeSet,
             Object untyped,
-            List<?> wildcard,
+            PVector<?> wildcard,
             Runnable unsealed,
             TreePSet<Dot> unsortable,
             Optional<Optional<String>> nested,
-            Set<byte[]> byIdentity) {}
+            OrderedPSet<byte[]> byIdentity) {}
 
     @Test
     void typesThatCannotBeRestoredAreRejected() {
         for (var component : Unsupported.class.getRecordComponents()) {
             assertRejected(
-                    "x has the type", () -> new ValueTypes().add(component.getGenericType(), "x"));
+                    "the state has the type",
+                    () -> new ValueTypes(component.getGenericType(), String.class, Void.class));
         }
         var reversed =
                 new Drawing(
-                        Map.of(), TreePMap.empty(Comparator.<String>reverseOrder()), EMPTY.colours);
+                        EMPTY.figures,
+                        TreePMap.empty(Comparator.<String>reverseOrder()),
+                        EMPTY.colours);
         assertRejected("comparator", () -> new TypedBinding<>(reversed));
     }
 
     @Test
-    void initialStateIsAnUnmodifiableCopyThatCountsAsCode() {
+    void initialStateCountsAsCode() {
         var other = new TypedBinding<>(randomDrawing(new Random(1)));
 
-        assertThrows(UnsupportedOperationException.class, other.initial().figures::clear);
         assertNotEquals(binding.fingerprint(), other.fingerprint());
     }
 

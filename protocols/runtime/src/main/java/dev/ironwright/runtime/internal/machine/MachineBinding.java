@@ -22,11 +22,6 @@ public interface MachineBinding<M> {
 
     M restore(String saved);
 
-    /// Returns a text that is the same for equal states, in any process.
-    default String canonicalText(M machine) {
-        return save(machine);
-    }
-
     /// Returns the classes whose code determines the replies.
     default List<Class<?>> classes() {
         return List.of(initial().getClass());
