@@ -5,6 +5,7 @@ import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.disk.NoJournal;
 import dev.ironwright.runtime.internal.config.SlowHeartbeats;
 import dev.ironwright.runtime.internal.config.StoreQuota;
+import dev.ironwright.runtime.internal.host.NondeterministicCalls;
 import dev.ironwright.runtime.internal.redis.RedisListener;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.session.ClientTranslation;
@@ -146,6 +147,7 @@ public final class RunningServer implements AutoCloseable {
                                     hostCode,
                                     configuration.parameters(),
                                     Runtime.getRuntime().maxMemory()));
+            NondeterministicCalls.warningsFor(hostCode.getClass()).forEach(warningSink);
             SlowHeartbeats.inParameters(hostCode, setup.allParameters()).forEach(warningSink);
             SlowHeartbeats.inTimers(hostCode.timers(), configuration.timers()).forEach(warningSink);
             if (configuration.data().isPresent()) {
