@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.Gson;
 
+import dev.ironwright.runtime.internal.machine.MachineLoader;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileSystemException;
@@ -123,6 +125,8 @@ public final class ClusterCommands {
             case "request" -> {
                 var response = sendRequest(requestText);
                 printResult(response, Map.of("response", response));
+                boolean isService = MachineLoader.bindingOf(hostCode.getClass()).isPresent();
+                return !isService || !response.startsWith("failed: ");
             }
             case "bench" -> runBenchmark(requestText);
             case "restore" -> {
