@@ -1,7 +1,9 @@
 package service;
 
+import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.service.CommandFailedException;
 import ironrsl.IronRslService;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeoutException;
 import org.pcollections.TreePMap;
@@ -11,6 +13,7 @@ public final class Main {
         var service = IronRslService.of(new Bank(TreePMap.empty()));
         if (args.length != 1 || !args[0].startsWith("replica")) service.runCommand(args); // status, backup and so on
         try (var node = service.start(Path.of("cluster.conf"), args[0])) {
+            var exit = node.failure().thenRun(() -> System.exit(1));
             node.onLeadership(it -> IO.println(it.isLeader() ? "leading in term " + it.term() : "following"));
             for (String line; (line = IO.readln()) != null; ) {
                 var words = line.strip().split("\\s+");
@@ -22,6 +25,10 @@ public final class Main {
                     IO.println("error: " + e.getMessage());
                 }
             }
+            exit.join(); // Keeps serving without input.
+        } catch (BadConfigurationException | IOException e) {
+            System.err.println("cannot start: " + e.getMessage());
+            System.exit(1);
         }
     }
 }
