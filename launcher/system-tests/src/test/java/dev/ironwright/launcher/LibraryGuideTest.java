@@ -8,6 +8,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.Resources;
 
+import dev.ironwright.runtime.HostCode;
+import dev.ironwright.runtime.internal.host.CodeDigest;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -201,13 +206,18 @@ class LibraryGuideTest {
         BankCluster.await(
                 () -> replicas.stream().anyMatch(it -> it.lastLedTerm() > leader.lastLedTerm()));
         assertEquals("3", replicas.getFirst().type("ann -2"));
+        var overdraft = "{'Deposit': {'account': 'ann', 'amount': -9}}".replace('\'', '"');
+        assertTrue(
+                java("service.Main", "request", overdraft).awaitExit(1).contains("insufficient"));
         java("service.Main", "backup", "bank.backup").awaitExit(0);
         replicas.getLast().process.destroyForcibly().waitFor();
         BankCluster.await(() -> replicas.getFirst().type("").endsWith("not serving: no quorum"));
         killAll();
 
-        build(it -> it.replace("balance < 0", "balance < 4"));
-        assertTrue(java("service.Main", "replica1").awaitExit(1).contains("the code has changed"));
+        build(it -> it.replace("balance < 0", "balance < Math.random()"));
+        var log = java("service.Main", "replica1").awaitExit(1);
+        assertTrue(log.contains("the code has changed") && !log.contains("\tat "), log);
+        assertTrue(log.contains("Bank.apply calls java.lang.Math.random"), log);
         build(it -> it.replace("error: ", "rejected: "));
         var restarted = startReplicas();
         assertEquals("rejected: insufficient funds", restarted.getFirst().type("ann -4"));
@@ -231,6 +241,37 @@ class LibraryGuideTest {
         assertTrue(migration.find());
         build(it -> it.replace("balances", "accounts").replace("@Override", migration.group()));
         assertEquals("4", startReplicas().getLast().type("ann 1"));
+    }
+
+    /// Version 0.2.0 stored this digest, which covers the generated node and client.
+    @Test
+    void releasedDigestOfANestedMachineStillIdentifiesIt() throws Exception {
+        var application =
+                """
+                import ironrsl.*;
+                public class App {
+                    public static void main(String[] args) throws Exception {
+                        IronRslNode.start(null, "replica0");
+                        IronRslClient.connect(null).ask("add");
+                    }
+                    public record Echo() implements StateMachine {
+                        public Applied apply(String request) { return new Applied(this, request); }
+                        public String save() { return ""; }
+                        public StateMachine restore(String saved) { return this; }
+                    }
+                }
+                """;
+        compile(folder, List.of(Files.writeString(folder.resolve("App.java"), application)));
+        var services = Files.createDirectories(folder.resolve("META-INF/services"));
+        Files.writeString(services.resolve("ironrsl.StateMachine"), "App$Echo");
+        URL[] classes = {folder.toUri().toURL(), root.toUri().toURL()};
+
+        try (var loader = new URLClassLoader(classes, HostCode.class.getClassLoader())) {
+            var server = loader.loadClass("ironrsl.IronRslServer").asSubclass(HostCode.class);
+            assertTrue(
+                    CodeDigest.identifies(
+                            "8734327d28900d67", server.getConstructor().newInstance()));
+        }
     }
 
     @Test

@@ -62,12 +62,19 @@ record LibraryFiles(HostAdapterFile adapter, Class<?> rules) {
                     return new @EmbeddedNode@.View<>(new {Server}(), "{role}", {Service}::stateOf, {Service}::termOf);
                 }
 
-                static long termOf(@Host@ host) {
-                    return {Rules}.term(stateOf(host));
+                /// Adds the term to the view of a plain node.
+                static <S> @EmbeddedNode@.View<S> forLibrary(@EmbeddedNode@.View<S> view) {
+                    return new @EmbeddedNode@.View<>(view.code(), view.role(), view.state(), {Service}::termOf);
                 }
 
-                static boolean isRead(@Host@ host, String request) {
-                    return {Rules}.isRead(stateOf(host), request);
+                /// Lets a plain node start an election with a read.
+                static <S extends Record> @EmbeddedNode@<S> forLibrary(@EmbeddedNode@<S> node) {
+                    node.setReadTest((host, request) -> {Rules}.isRead(stateOf(host), request));
+                    return node;
+                }
+
+                private static long termOf(@Host@ host) {
+                    return {Rules}.term(stateOf(host));
                 }
 
                 private static {State} stateOf(@Host@ host) {

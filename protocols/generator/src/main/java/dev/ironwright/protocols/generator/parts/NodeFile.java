@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /// Generates the class that starts a server of one role inside an application.
 ///
-/// The server class must not refer to it, or it would become part of the code digest.
+/// The server class must not refer to it, or it would become part of the code digest. Released
+/// digests may cover it, so the runtime's `NodeAdditions` must list each change to its code.
 record NodeFile(HostAdapterFile adapter) {
 
     private static final Set<String> METHOD_NAMES =
@@ -47,7 +48,7 @@ record NodeFile(HostAdapterFile adapter) {
                 public record {State}({components}) {}
 
                 private {Class}(@EmbeddedNode@<{State}> node) {
-                    this.node = node;{setUp}
+                    this.node = {node};
                 }
 
                 /// Recovers and starts a server, such as `{role}0`. It logs to standard error.
@@ -58,7 +59,7 @@ record NodeFile(HostAdapterFile adapter) {
                 /// Recovers and starts a server. The log runs on the node's thread, and must not block.
                 public static {Class} start(@Path@ configFile, String host, @Consumer@<String> log) throws @BadConfigurationException@, @IOException@ {
                     var view = new @EmbeddedNode@.View<>(new {Server}(), "{role}", {Class}::stateOf, {termOf});
-                    return new {Class}(@EmbeddedNode@.start(view, configFile, host, log));
+                    return new {Class}(@EmbeddedNode@.start({view}, configFile, host, log));
                 }
 
                 /// Returns the latest durable state, which is unmodifiable.
@@ -183,8 +184,7 @@ record NodeFile(HostAdapterFile adapter) {
                 .noneMatch(it -> methodName(it).equals("health"))) {
             members.add(HEALTH_METHOD);
         }
-        var termOwner = hasTerm() ? Optional.of("{Class}") : service;
-        var setUp = service.map("\n        node.setReadTest(%s::isRead);"::formatted);
+
         adapter.applicationActions().forEach(action -> members.add(actionMethod(action)));
         if (!adapter.applicationActions().isEmpty()) {
             members.add(CALL_METHOD);
@@ -197,8 +197,13 @@ record NodeFile(HostAdapterFile adapter) {
         var code =
                 CLASS_TEMPLATE
                         .replace("{members}", membersCode)
-                        .replace("{setUp}", setUp.orElse(""))
-                        .replace("{termOf}", termOwner.map(it -> it + "::termOf").orElse("_ -> 0"))
+                        .replace(
+                                "{node}",
+                                service.map("%s.forLibrary(node)"::formatted).orElse("node"))
+                        .replace(
+                                "{view}",
+                                service.map("%s.forLibrary(view)"::formatted).orElse("view"))
+                        .replace("{termOf}", hasTerm() ? "{Class}::termOf" : "_ -> 0")
                         .replace("{Class}", className())
                         .replace("{State}", Names.pick(typeNames(), "State", "Snapshot"))
                         .replace("{components}", String.join(", ", adapter.stateComponents()))

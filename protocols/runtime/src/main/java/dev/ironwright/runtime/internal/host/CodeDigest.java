@@ -184,8 +184,13 @@ public final class CodeDigest {
         var owner = method.parent().orElseThrow();
         var name = method.methodName().stringValue();
         var code = method.code();
-        if (code.isPresent() && !isExcluded(owner, name)) {
-            var bytecode = formatBytecode(withoutTimerGuards(name, code.get().elementList()));
+        if (code.isPresent() && !isExcluded(owner, name) && !NodeAdditions.includes(method)) {
+            var elements =
+                    code.get()
+                            .elementStream()
+                            .filter(it -> !NodeAdditions.isLibraryCall(it))
+                            .toList();
+            var bytecode = formatBytecode(withoutTimerGuards(name, elements));
             memberDescriptions.add(
                     DigestedClasses.nameOf(owner)
                             + "."

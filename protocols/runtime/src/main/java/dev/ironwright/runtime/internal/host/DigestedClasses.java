@@ -10,6 +10,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -74,6 +75,11 @@ final class DigestedClasses {
         for (var entry : type.constantPool()) {
             if (entry instanceof ClassEntry named) {
                 names.add(named.asInternalName());
+            }
+        }
+        for (var entry : type.constantPool()) {
+            if (entry instanceof MemberRefEntry it && NodeAdditions.isLibraryMethod(it)) {
+                names.remove(it.owner().asInternalName());
             }
         }
         return names;
