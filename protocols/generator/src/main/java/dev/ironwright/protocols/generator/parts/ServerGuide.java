@@ -239,7 +239,7 @@ record ServerGuide(
                         && instance.setup().roles().getFirst().state()
                                 == first.role().state().type();
         var notes = new ArrayList<String>();
-        notes.add("- `state()` and `onChange` give copies of durable states.");
+        notes.add("- `state()` and `onChange` give unmodifiable, durable states.");
         notes.add("- `health()` says whether the node is serving, and otherwise why not.");
         var serviceNote = "- To replicate your own state machine, use `%s.of(initial)` instead.";
         LibraryFiles.of(first).ifPresent(it -> notes.add(serviceNote.formatted(it.serviceName())));
