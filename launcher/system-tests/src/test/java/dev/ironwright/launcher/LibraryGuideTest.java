@@ -2,6 +2,7 @@ package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -217,6 +218,7 @@ class LibraryGuideTest {
         build(it -> it.replace("balance < 0", "balance < Math.random()"));
         var log = java("service.Main", "replica1").awaitExit(1);
         assertTrue(log.contains("the code has changed") && !log.contains("\tat "), log);
+        assertFalse(log.contains("@CompatibleCode"), log);
         assertTrue(log.contains("Bank.apply calls java.lang.Math.random"), log);
         build(it -> it.replace("error: ", "rejected: "));
         var restarted = startReplicas();

@@ -122,7 +122,7 @@ final class ValueReader {
     private static @Nullable Object emptyValue(Class<?> owner, RecordType.Component component) {
         if (!(component.type() instanceof ParameterizedType type)) {
             throw new IllegalArgumentException(
-                    "%s.%s has no value; a new component must be an Optional or a collection"
+                    "%s.%s has no value; only an Optional or a collection may lack one"
                             .formatted(owner.getSimpleName(), component.name()));
         }
         return type.getRawType() == Optional.class ? Optional.empty() : fromJson("[]", type);

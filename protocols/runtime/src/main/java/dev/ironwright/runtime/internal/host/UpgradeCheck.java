@@ -4,6 +4,7 @@ import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.internal.io.TextDigest;
+import dev.ironwright.runtime.internal.machine.MachineLoader;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
 import dev.ironwright.runtime.internal.schema.StoredSchema;
@@ -122,22 +123,36 @@ public record UpgradeCheck(
             return;
         }
         var storedDigest = storedProperties.getOrDefault(IdentityKeys.CODE_DIGEST, "");
-        var declaredDigest = setup.code().compatibleCodeDigests().get(storedDigest);
         throw new IOException(
                 "the code has changed (digest %s, was %s), and replaying the journal through it could change acknowledged results. Start %s with the previous code, stop it with SIGTERM, then upgrade. %s"
                         .formatted(
                                 currentProperties.get(IdentityKeys.CODE_DIGEST),
                                 storedDigest,
                                 setup.self(),
-                                declaredDigest == null
-                                        ? "If both versions behave identically, declare that with"
-                                                + " @CompatibleCode instead."
-                                        : "The model's @CompatibleCode applies only to digest %s."
-                                                .formatted(declaredDigest)));
+                                compatibilityAdvice(storedDigest))
+                        .strip());
+    }
+
+    private String compatibilityAdvice(String storedDigest) {
+        var declaredDigest = setup.code().compatibleCodeDigests().get(storedDigest);
+        if (declaredDigest != null) {
+            return "The model's @CompatibleCode applies only to digest " + declaredDigest + ".";
+        }
+        return isService()
+                ? ""
+                : "If both versions behave identically, declare that with @CompatibleCode instead.";
+    }
+
+    private boolean isService() {
+        return MachineLoader.bindingOf(setup.code().getClass()).isPresent();
     }
 
     /// Returns the likely cause of a replay that differs from the recorded run, and the remedy.
     String replayMismatchAdvice() {
+        if (isService()) {
+            return "The machine may depend on time, randomness or its environment; see"
+                    + " \"Determinism\" in the manual's library reference.";
+        }
         var storedDigest = storedProperties.get(IdentityKeys.CODE_DIGEST);
         if (storedDigest == null || isThisCode(storedDigest)) {
             return "The code may depend on time, randomness or its environment. Restore that environment, or replace %s."
