@@ -241,8 +241,8 @@ record ServerGuide(
         var notes = new ArrayList<String>();
         notes.add("- `state()` and `onChange` give unmodifiable, durable states.");
         notes.add("- `health()` says whether the node is serving, and otherwise why not.");
-        var serviceNote = "- To replicate your own state machine, use `%s.of(initial)` instead.";
-        LibraryFiles.of(first).ifPresent(it -> notes.add(serviceNote.formatted(it.serviceName())));
+        var service = LibraryFiles.of(first).map(LibraryFiles::serviceName);
+        service.ifPresent(it -> notes.add("- For your own state machine, use `" + it + ".of`."));
         if (hasLeader) {
             notes.add(
                     "- Leadership can be stale: another node may already lead."
