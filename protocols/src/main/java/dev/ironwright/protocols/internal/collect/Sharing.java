@@ -10,7 +10,7 @@ import java.util.NavigableSet;
 /// ones safe to share with an application.
 public final class Sharing {
 
-    /// The generator sets this in its copy. The checker's bytecode lacks the branches that it guards.
+    /// True in the generator's copy. The checker's bytecode lacks the branches that it guards.
     public static final boolean IN_SERVER = false;
 
     /// Up to this size, an update copies an array.
