@@ -19,6 +19,7 @@ public final class MockFileSystem extends RawLocalFileSystem {
     /// Registers the file system as `spark-submit --conf` would, and returns a folder's URL.
     static String url(Path folder) {
         System.setProperty(SETTING, MockFileSystem.class.getName());
+        SparkProvider.useHadoopConfiguration(null); // An earlier test may have cached one.
         return ROOT + folder.toUri().getPath();
     }
 
