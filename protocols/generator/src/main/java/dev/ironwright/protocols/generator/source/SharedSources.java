@@ -85,7 +85,7 @@ public final class SharedSources {
                 // The copies share one package, which does not depend on JSpecify.
                 .replaceAll(
                         "(?m)^(package |import (org\\.jspecify|dev\\.ironwright)\\.).*\\R+"
-                                + "|@Nullable\\s+",
+                                + "|@(Nullable|Opaque)\\s+",
                         "")
                 .replace("boolean IN_SERVER = false", "boolean IN_SERVER = true")
                 // This comment starts a class's last members, which servers must not have.
