@@ -32,7 +32,8 @@ public record ProofJson(
         List<String> proved,
         List<String> provedAssumingContracts,
         List<ContractJson> contracts,
-        Optional<BrokenContractJson> brokenContract,
+        Optional<FailedContractJson> brokenContract,
+        Optional<FailedContractJson> unprovedContract,
         Map<String, String> omitted,
         List<String> falseInSamples,
         List<String> vacuousInCheck,
@@ -157,17 +158,16 @@ public record ProofJson(
         }
     }
 
-    record BrokenContractJson(String name, String problem, String file, int line) {
-        static Optional<BrokenContractJson> of(ProofDocument document) {
-            return document.proofReport().outcome() instanceof ProofOutcome.BrokenContract broken
-                    ? document.unsupportedLocation()
-                            .map(it ->
-                                    new BrokenContractJson(
-                                            broken.contract().getSimpleName(),
-                                            broken.problem(),
-                                            it.file().name(),
-                                            it.firstLine()))
-                    : Optional.empty();
+    record FailedContractJson(String name, String problem, String file, int line) {
+        static Optional<FailedContractJson> of(
+                ProofDocument document, Class<?> contract, String problem) {
+            return document.unsupportedLocation()
+                    .map(it ->
+                            new FailedContractJson(
+                                    contract.getSimpleName(),
+                                    problem,
+                                    it.file().name(),
+                                    it.firstLine()));
         }
     }
 
@@ -205,7 +205,12 @@ public record ProofJson(
                 report.unconditionalClaims(),
                 Values.filter(report.provedClaims(), it -> !report.testedContractsOf(it).isEmpty()),
                 Json.mapToList(findings.contracts(), ContractJson::of),
-                BrokenContractJson.of(document),
+                report.outcome() instanceof ProofOutcome.BrokenContract it
+                        ? FailedContractJson.of(document, it.contract(), it.problem())
+                        : Optional.empty(),
+                report.outcome() instanceof ProofOutcome.UnprovedContract it
+                        ? FailedContractJson.of(document, it.contract(), it.reason())
+                        : Optional.empty(),
                 report.omittedClaims(),
                 caveats.falseClaims(),
                 caveats.vacuousClaims(),
@@ -250,7 +255,11 @@ public record ProofJson(
                                 .map(report -> InductionJson.of(modelName, report))
                                 .orElse(null)
                         : null,
-                outcome instanceof ProofOutcome.Undecided it ? UndecidedJson.of(it) : null,
+                switch (outcome) {
+                    case ProofOutcome.Undecided it -> UndecidedJson.of(it);
+                    case ProofOutcome.UnprovedContract _ -> new UndecidedJson("solver", List.of());
+                    default -> null;
+                },
                 outcome instanceof ProofOutcome.Unsupported it
                         ? UnsupportedJson.of(it, document)
                         : null);

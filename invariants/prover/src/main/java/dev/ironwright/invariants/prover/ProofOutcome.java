@@ -30,6 +30,11 @@ public sealed interface ProofOutcome {
     record BrokenContract(Class<?> contract, String problem, String remedy)
             implements ProofOutcome {}
 
+    /// A contract that has a `@Proof` annotation passed its tests, but was not proved.
+    ///
+    /// @param reason a clause that can follow "because"
+    record UnprovedContract(Class<?> contract, String reason) implements ProofOutcome {}
+
     /// The requested claims hold if the other invariants do, which were assumed. This is no proof.
     ///
     /// @param contractNames the contracts that were assumed without tests
@@ -127,7 +132,7 @@ public sealed interface ProofOutcome {
             case Conditional _ -> "conditional";
             case Violated _ -> "violated";
             case NotInductive _ -> "not-inductive";
-            case Undecided _ -> "unknown";
+            case Undecided _, UnprovedContract _ -> "unknown";
             case Unsupported _ -> "unsupported";
             case SolverUnavailable _ -> "solver-unavailable";
         };

@@ -393,7 +393,7 @@ class ContractProofsTest {
     }
 
     @Test
-    void revealedSourceThatDiffersFromTheCompiledCodeProvesNothing() {
+    void sourceThatDiffersFromTheCompiledCodeProvesNothing() {
         var compiled = TestModels.load(wrappingCounter());
         var other = TestModels.load(edited(wrappingCounter(), "n + 1 : 0", "n + 1 : 1"));
         var mixed =

@@ -294,7 +294,8 @@ public final class ProveCommand implements Command {
         var exitCode =
                 switch (outcome) {
                     case ProofOutcome.Proved _ -> ExitCode.OK;
-                    case ProofOutcome.Conditional _ -> ExitCode.LIMIT;
+                    case ProofOutcome.Conditional _, ProofOutcome.UnprovedContract _ ->
+                            ExitCode.LIMIT;
                     case ProofOutcome.Violated _,
                             ProofOutcome.BrokenContract _,
                             ProofOutcome.NotInductive _ ->

@@ -3,6 +3,7 @@ package dev.ironwright.invariants.internal.prove;
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.invariants.prover.ContractUse;
+import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.protocols.Values;
@@ -34,6 +35,13 @@ public record ContractsSection(List<ContractUse> contracts, Sources sources) {
         return contract.name()
                 + ": "
                 + (ProvedSection.commentOf(contract.type(), sources) + " " + evidence).strip();
+    }
+
+    static String describe(ProofOutcome.UnprovedContract outcome) {
+        return "the contract %s is not proved, because %s."
+                        .formatted(outcome.contract().getSimpleName(), outcome.reason())
+                + " Look for a rare bug. If there is none, the proof may need another loop"
+                + " invariant, a lemma or induction.";
     }
 
     void addTo(DocumentBuilder out, boolean isBrief) {

@@ -174,7 +174,8 @@ public record ProofDocument(
                 new UndecidedSection(proofReport, undecided).addTo(out, !showsFailures);
                 addDroppedLemmas(out);
             }
-            case ProofOutcome.BrokenContract _ -> addContractLocation(out);
+            case ProofOutcome.BrokenContract _, ProofOutcome.UnprovedContract _ ->
+                    addContractLocation(out);
             case ProofOutcome.Unsupported first -> unsupportedSection().addTo(first, out);
             case ProofOutcome.SolverUnavailable(var reason) -> out.addText(reason);
         }
@@ -256,14 +257,14 @@ public record ProofDocument(
         return new UnsupportedSection(proofReport, loadedModel);
     }
 
-    /// Returns a broken contract, or the first line that the prover could not translate.
+    /// Returns a failed contract, or the first line that the prover could not translate.
     public Optional<Span> unsupportedLocation() {
-        if (proofReport.outcome() instanceof ProofOutcome.BrokenContract broken) {
-            return loadedModel.sources().locate(broken.contract());
-        }
-        return proofReport.outcome() instanceof ProofOutcome.Unsupported it
-                ? locationOf(it)
-                : Optional.empty();
+        return switch (proofReport.outcome()) {
+            case ProofOutcome.BrokenContract it -> loadedModel.sources().locate(it.contract());
+            case ProofOutcome.UnprovedContract it -> loadedModel.sources().locate(it.contract());
+            case ProofOutcome.Unsupported it -> locationOf(it);
+            default -> Optional.empty();
+        };
     }
 
     public Optional<Span> locationOf(ProofOutcome.Unsupported unsupported) {
@@ -317,6 +318,8 @@ public record ProofDocument(
                     Sentence.bad(
                             "Broken contract: ",
                             "%s %s. %s".formatted(contract.getSimpleName(), problem, remedy));
+            case ProofOutcome.UnprovedContract it ->
+                    Sentence.caution("Unknown: ", ContractsSection.describe(it));
             case ProofOutcome.Violated(var _, var search) -> describeViolation(search);
             case ProofOutcome.Conditional it ->
                     Sentence.caution(

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -50,17 +49,11 @@ public record ModelFinder(
                 .isPresent();
     }
 
-    /// Passes a model to the visitor, if a short search finds one.
-    public void visitSmallModel(Term formula, Consumer<Interpretation> visitor) {
-        Grounding.of(List.of(formula), vocabulary, QUICK_SCOPE, computedFunctions)
-                .ifPresent(grounding ->
-                        solve(
-                                grounding,
-                                QUICK_RESOURCE_LIMIT,
-                                model -> {
-                                    visitor.accept(model);
-                                    return Optional.empty();
-                                }));
+    /// Reads a model, if a short search finds one.
+    public <T> Optional<T> readSmallModel(
+            Term formula, Function<Interpretation, Optional<T>> reader) {
+        return Grounding.of(List.of(formula), vocabulary, QUICK_SCOPE, computedFunctions)
+                .flatMap(it -> solve(it, QUICK_RESOURCE_LIMIT, reader));
     }
 
     /// Returns the reader's first result. It is given at most one model for each scope.

@@ -65,7 +65,7 @@ public final class Waivers {
     }
 
     /// Returns true while a failure is being explained.
-    static boolean areActive() {
+    public static boolean areActive() {
         return WAIVED.isBound();
     }
 

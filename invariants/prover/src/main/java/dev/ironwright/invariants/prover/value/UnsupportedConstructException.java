@@ -38,6 +38,11 @@ public final class UnsupportedConstructException extends RuntimeException {
         return construct;
     }
 
+    /// Returns the construct, with its location if that is known.
+    public String description() {
+        return construct + (line() == 0 ? "" : " (" + file() + ":" + line() + ")");
+    }
+
     public Optional<String> remedy() {
         return Optional.ofNullable(remedy);
     }
