@@ -208,12 +208,12 @@ interface MapLemmas {
 
         @Override
         public boolean holds() {
-            return isSorted(map.mergeAdjacent());
+            return isSorted(map.canonical());
         }
 
         @Override
         public List<?> trigger() {
-            return List.of(map.mergeAdjacent());
+            return List.of(map.canonical());
         }
 
         boolean invariant(List<DelegationMap.Low> merged, List<DelegationMap.Low> visited) {
@@ -231,7 +231,7 @@ interface MapLemmas {
 
         @Override
         public boolean holds() {
-            return namesServers(map.mergeAdjacent(), count);
+            return namesServers(map.canonical(), count);
         }
 
         boolean invariant(List<DelegationMap.Low> merged) {
@@ -251,7 +251,7 @@ interface MapLemmas {
 
         @Override
         public boolean holds() {
-            return map.mergeAdjacent().owner(key).equals(map.owner(key));
+            return map.canonical().owner(key).equals(map.owner(key));
         }
 
         boolean invariant(List<DelegationMap.Low> merged, List<DelegationMap.Low> visited) {
