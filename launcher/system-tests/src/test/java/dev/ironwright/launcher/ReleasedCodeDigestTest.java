@@ -186,6 +186,13 @@ class ReleasedCodeDigestTest {
         assertStoredResponses(service, configFile, "backup-expected.tsv");
     }
 
+    /// The digests of users' machines, packages and variants stay only if these do.
+    @ParameterizedTest
+    @CsvSource({"iron-kv, 16c5d8861f0ff6a9", "iron-rsl, 6eb8dc33861f1d56"})
+    void refactoredServiceKeepsItsReleasedDigest(String service, String releasedDigest) {
+        assertEquals(releasedDigest, codeOf(service).codeDigest(), "See decision 0122.");
+    }
+
     @Test
     void editedCopyOfASampleDoesNotInheritItsCompatibility() throws IOException {
         var source =

@@ -5,12 +5,13 @@ import com.google.common.collect.Lists;
 import dev.ironwright.protocols.CompatibleCode;
 import dev.ironwright.protocols.generator.source.SampleHistory;
 import dev.ironwright.protocols.generator.source.Ungeneratable;
+import dev.ironwright.runtime.internal.host.Refactorings;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Writes the server method that reports [CompatibleCode] to the runtime.
+/// Writes the code that reports [CompatibleCode] and [Refactorings] to the runtime.
 final class CompatibleCodeText {
 
     private CompatibleCodeText() {}
@@ -39,6 +40,30 @@ final class CompatibleCodeText {
                 }\
                 """
                         .formatted(entriesCode));
+    }
+
+    /// Returns the class from which the runtime reads a sample's refactorings, if it has any.
+    static Optional<String> refactoringsCode(Class<?> protocolClass, String packageName) {
+        return SampleHistory.refactorings(protocolClass)
+                .map(table -> table.replace("\\", "\\\\").indent(12).strip())
+                .map(table ->
+                        """
+                        package %s;
+
+                        /// The bytecode of the methods that were refactored since the previous release. With it, the
+                        /// code digest stays the same, so that release's journals, backups and peers are accepted.
+                        /// The runtime finds this class by its name, and never executes the bytecode. Do not edit it.
+                        public final class %s {
+
+                            public static final String TABLE =
+                                    \"""
+                                    %s
+                                    \""";
+
+                            private %2$s() {}
+                        }
+                        """
+                                .formatted(packageName, Refactorings.CLASS_NAME, table));
     }
 
     /// Returns the current digest followed by the earlier ones, or nothing if none is declared.

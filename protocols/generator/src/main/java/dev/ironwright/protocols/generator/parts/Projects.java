@@ -10,6 +10,7 @@ import dev.ironwright.protocols.generator.steps.HostCode;
 import dev.ironwright.protocols.generator.steps.Role;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.runtime.internal.host.Refactorings;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 
 import java.util.LinkedHashMap;
@@ -114,6 +115,7 @@ public final class Projects {
                                         className, generatedByComment(), classCode))));
         textsByPath.putAll(requiredSupportFiles(codeByClass));
         addSchema();
+        addRefactorings();
         addClientExample();
         addTests();
         classCollector
@@ -227,6 +229,12 @@ public final class Projects {
                     layout.sourcePathOf(layout.runtimePackage() + "." + ExportedSchema.CLASS_NAME),
                     SchemaFile.of(layout, schema).text());
         }
+    }
+
+    private void addRefactorings() {
+        var path = layout.sourcePathOf(layout.runtimePackage() + "." + Refactorings.CLASS_NAME);
+        CompatibleCodeText.refactoringsCode(instance.model().type(), layout.runtimePackage())
+                .ifPresent(code -> textsByPath.put(path, code));
     }
 
     private void addClientExample() {

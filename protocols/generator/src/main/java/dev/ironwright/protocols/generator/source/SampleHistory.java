@@ -20,6 +20,13 @@ public final class SampleHistory {
         return Splitter.on(' ').omitEmptyStrings().splitToList(digests);
     }
 
+    /// Returns the table with which a protocol's refactored methods keep its code digest.
+    public static Optional<String> refactorings(Class<?> protocolClass) {
+        var path = "/META-INF/ironwright/refactorings/" + protocolClass.getName() + ".properties";
+        return Optional.ofNullable(SampleHistory.class.getResource(path))
+                .map(_ -> SharedSources.readResource(path));
+    }
+
     /// Returns the argument for a component that an exported record has gained.
     public static Optional<String> addedArgument(String recordName, String component) {
         return Optional.ofNullable(

@@ -93,12 +93,14 @@ public final class CodeDigest {
 
     private final String rootClassName;
     private final DigestedClasses classes;
+    private final Refactorings refactorings;
     private final Set<String> memberDescriptions = new TreeSet<>();
     private final List<String> applicationClasses = new ArrayList<>();
 
     private CodeDigest(Class<?> serverClass, List<Class<?>> applicationRoots) {
         rootClassName = DigestedClasses.nameOf(serverClass);
         classes = new DigestedClasses(serverClass, applicationRoots);
+        refactorings = Refactorings.of(serverClass);
     }
 
     public static String of(Class<?> serverClass) {
@@ -141,8 +143,15 @@ public final class CodeDigest {
                         && digest.equals(WHOLE_CLASS_DIGESTS.get(code.getClass())));
     }
 
+    /// Returns the descriptions of the model's methods, from which [Refactorings] are recorded.
+    static Set<String> describeModel(Class<?> serverClass) {
+        var digest = new CodeDigest(serverClass, List.of());
+        var _ = digest.addWholeClasses(digest.rootClassName, false);
+        return digest.memberDescriptions;
+    }
+
     private String hash() {
-        return TextDigest.of(String.join("\n", memberDescriptions));
+        return TextDigest.of(String.join("\n", refactorings.undoIn(memberDescriptions)));
     }
 
     private void addApplicationRoot(Class<?> root) {
