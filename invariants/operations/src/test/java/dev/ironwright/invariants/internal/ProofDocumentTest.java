@@ -75,6 +75,14 @@ class ProofDocumentTest {
         assertEquals(
                 "Expected the verdict violated:NeverJammed, but found violated:WithinCapacity.",
                 otherClaim.describeMismatch(outcome));
+        assertFalse(ExpectedProofVerdict.parse("proved-assuming-contracts").isMetBy(outcome));
+    }
+
+    @Test
+    void plainProofMeetsTheExpectationThatAllowsTestedContracts() {
+        assertTrue(
+                ExpectedProofVerdict.parse("proved-assuming-contracts")
+                        .isMetBy(new ProofOutcome.Proved()));
     }
 
     @Test

@@ -52,7 +52,11 @@ public record ExpectedProofVerdict(String verdictLabel, Optional<String> failing
                 || verdictLabel.equals(ProofOutcome.Proved.CONDITIONAL_LABEL);
     }
 
+    /// A proof without tested contracts also meets the expectation that allows them.
     public boolean isMetBy(ProofOutcome outcome) {
+        if (verdictLabel.equals(ProofOutcome.Proved.CONDITIONAL_LABEL)) {
+            return outcome instanceof ProofOutcome.Proved;
+        }
         return verdictLabel.equals(outcome.label())
                 && failingClaimName.map(failingClaimNames(outcome)::contains).orElse(true);
     }
