@@ -106,8 +106,7 @@ class ComposedLivenessProofsTest {
                         Loader.load("iron-rsl"),
                         ProofRequest.DEFAULT.withProperties(theorems).withSeed(seed));
 
-        assertEquals(
-                "proved-assuming-contracts", report.outcome().label(), report.outcome()::toString);
+        assertEquals(new ProofOutcome.Proved(), report.outcome());
         assertEquals(
                 Map.of("scheduler", "free", "fair", "true", "joinsSuspicion", "true"),
                 report.findings().fixedBounds());

@@ -8,7 +8,6 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.Checker;
-import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
@@ -40,14 +39,11 @@ class IronFleetProofsTest {
         return Prover.prove(model, request, new Control(), _ -> {});
     }
 
-    private static ProofReport assertProved(
-            String sample, ProofRequest request, int testedCount, String claims) {
+    private static ProofReport assertProved(String sample, ProofRequest request, String claims) {
         var report = prove(Loader.load(sample), request);
-        var proved =
-                assertInstanceOf(
-                        ProofOutcome.Proved.class, report.outcome(), report.outcome()::toString);
-        assertEquals(testedCount, proved.testedContracts().size(), proved::toString);
-        assertTrue(report.provedClaims().containsAll(List.of(claims.split(" "))));
+        assertEquals(new ProofOutcome.Proved(), report.outcome());
+        assertEquals(List.of(), Values.filter(report.findings().contracts(), it -> !it.isProved()));
+        assertTrue(report.unconditionalClaims().containsAll(List.of(claims.split(" "))));
         assertTrue(report.parameters().stream().noneMatch(it -> it.contains("<=")));
         assertEquals(List.of(), report.doubts());
         return report;
@@ -58,16 +54,9 @@ class IronFleetProofsTest {
                 assertProved(
                         "iron-rsl",
                         ProofRequest.DEFAULT.withSeed(seed),
-                        13,
                         "RepliesComeFromOneMachine ExecutedRequestsWereSent VotedBatchIsAllowed"
-                                + " RequestsExecuteAtMostOnce MachineIsSequential");
-        assertTrue(
-                report.unconditionalClaims()
-                        .containsAll(
-                                List.of(
-                                        "Agreement",
-                                        "DecidedOperationWasChosen",
-                                        "AppStatesMatchStateMachine")));
+                                + " RequestsExecuteAtMostOnce MachineIsSequential Agreement"
+                                + " DecidedOperationWasChosen AppStatesMatchStateMachine");
         assertEquals(Map.of(), report.findings().fixedBounds());
     }
 
@@ -76,7 +65,6 @@ class IronFleetProofsTest {
                 assertProved(
                         "iron-kv",
                         ProofRequest.DEFAULT.withSeed(seed),
-                        11,
                         "EachKeyClaimedInExactlyOnePlace HostsStoreOnlyOwnedKeys"
                                 + " OnlyWritesChangeValues DelegateTakesTheValues"
                                 + " KeysArriveByDelegate");
@@ -89,7 +77,6 @@ class IronFleetProofsTest {
                 assertProved(
                         "iron-kv",
                         ProofRequest.DEFAULT.withSeed(seed).withProperties(claims),
-                        13,
                         String.join(" ", claims));
         assertEquals(
                 Map.of("lossy", "false", "callers", "0", "remembersRequests", "true"),
@@ -195,7 +182,7 @@ class IronFleetProofsTest {
                     iron-kv  ~ !(range.khi() instanceof KeyInf) ~ $0 && lows.size() < 3
                     iron-rsl ~ replies.get(client)).filter( ~ replies.get(client.index() == 4711 ? new HostId(client.role(), 0) : client)).filter(
                     iron-rsl ~ request.seqno() <= storedReply.seqno() ~ request.seqno() < storedReply.seqno()
-                    iron-rsl ~ ) next = next.minusAll(sessionTable(next).evictions()) ~ && !sessionTable(next).evictions().isEmpty()) next = next.minus(client)
+                    iron-rsl ~ ) next = next.withoutOldSessions() ~ && !sessionTable(next.replies()).evictions().isEmpty()) next = new Sessions(next.app(), capacity, Persistent.copyOf(next.replies()).minus(client))
                     """)
     void bugInOpaqueCodeBreaksAContract(String sample, String text, String replacement) {
         assertBroken(EditedSamples.load(sample, text, replacement));
@@ -218,19 +205,17 @@ class IronFleetProofsTest {
 
     @Tag("long")
     @Test
-    void bugBeyondTheTestsGetsOnlyTheConditionalStatus() {
+    void bugBeyondTheTestsLeavesItsLemmaOpen() {
         var model =
                 EditedSamples.load(
                         "iron-rsl",
                         "request.seqno() <= storedReply.seqno()",
                         "$0 && replies.size() <= 1000");
 
-        var report = prove(model, SOLVER_ONLY);
+        var outcome = prove(model, SOLVER_ONLY).outcome();
 
-        assertEquals("proved-assuming-contracts", report.outcome().label());
-        assertTrue(
-                Values.map(report.testedContractsOf("RequestsExecuteAtMostOnce"), ContractUse::name)
-                        .contains("IgnoredRequestsOnlyGrow"));
+        assertEquals("unknown", outcome.label(), outcome::toString);
+        assertTrue(outcome.toString().contains("TableIgnores"), outcome::toString);
     }
 
     /// The claims hold for every log that has the chosen batches, so there must be such a log.
