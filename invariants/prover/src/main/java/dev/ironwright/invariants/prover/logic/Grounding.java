@@ -2,6 +2,7 @@ package dev.ironwright.invariants.prover.logic;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 
 import dev.ironwright.protocols.Values;
 
@@ -20,6 +21,8 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+
+import javax.lang.model.element.Element;
 
 /// Expands quantifiers and aggregates over small ranges and relations.
 ///
@@ -58,6 +61,7 @@ public final class Grounding {
     private final Map<Term, Term> namesByTerm = new HashMap<>();
     private final Set<Term> assertions = new LinkedHashSet<>();
     private final Set<Term> unknowns = new LinkedHashSet<>();
+    private final Map<String, Axiom> definitionsByFunction = new HashMap<>();
     private int visitedCount;
 
     private Grounding(Scope scope, Map<String, ToLongFunction<List<Long>>> computedFunctions) {
@@ -67,16 +71,22 @@ public final class Grounding {
 
     /// Expands closed formulas. Returns empty if the result would be too large.
     ///
+    /// @param definitions facts about one function each, whose application is the only trigger
     /// @param vocabulary a formula that quantifies over every relation whose rows will be read
     /// @param computedFunctions the functions of one or two integers that have a fixed meaning
     public static Optional<Grounding> of(
             List<Term> formulas,
+            List<Axiom> definitions,
             Term vocabulary,
             Scope scope,
             Map<String, ToLongFunction<List<Long>>> computedFunctions) {
         var grounding = new Grounding(scope, computedFunctions);
         Values.append(formulas, vocabulary)
                 .forEach(it -> it.forEachSubterm(grounding::declareRows));
+        for (var definition : definitions) {
+            grounding.definitionsByFunction.put(triggerOf(definition).name(), definition);
+            definition.fact().forEachSubterm(grounding::declareRows);
+        }
         try {
             formulas.forEach(it -> grounding.assertions.add(grounding.expand(it, Map.of())));
             return Optional.of(grounding);
@@ -209,10 +219,28 @@ public final class Grounding {
             return named(application.isBoolean() ? Terms.less(Terms.ZERO, count) : count);
         }
         var function = computedFunctions.get(application.name());
-        if (unknowns.add(application) && function != null) {
+        var definition = definitionsByFunction.get(application.name());
+        boolean isNew = unknowns.add(application);
+        if (isNew && function != null) {
             tabulate(application, function);
         }
+        if (isNew && definition != null) {
+            instantiate(definition, application);
+        }
         return application;
+    }
+
+    private static Term triggerOf(Axiom definition) {
+        return definition.triggers().getFirst().getFirst();
+    }
+
+    private void instantiate(Axiom definition, Term application) {
+        var values = new HashMap<Long, Term>();
+        Streams.forEachPair(
+                triggerOf(definition).arguments().stream(),
+                application.arguments().stream(),
+                (variable, value) -> values.put(variable.value(), value));
+        assertions.add(expand(definition.fact(), values));
     }
 
     /// Defines a computed function for small arguments.

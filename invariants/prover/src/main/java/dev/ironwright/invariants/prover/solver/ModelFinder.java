@@ -6,6 +6,7 @@ import dev.ironwright.invariants.prover.logic.Interpretation;
 import dev.ironwright.invariants.prover.logic.SmtLib;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.value.Chosen;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnknownCalls;
 import dev.ironwright.protocols.Values;
@@ -37,11 +38,7 @@ public record ModelFinder(
 
     /// Returns true if a short search finds a model.
     public boolean findsQuickly(List<Term> formulas) {
-        return Grounding.of(
-                        formulas,
-                        vocabulary,
-                        isBrief ? SCOPES.getFirst() : QUICK_SCOPE,
-                        computedFunctions)
+        return ground(formulas, isBrief ? SCOPES.getFirst() : QUICK_SCOPE)
                 .map(it -> SmtLib.script(it.assertions(), SmtLib.Triggers.AUTOMATIC))
                 .filter(script ->
                         Z3.check(script, new Z3.Options(QUICK_RESOURCE_LIMIT), shouldStop)
@@ -52,7 +49,7 @@ public record ModelFinder(
     /// Reads a model, if a short search finds one.
     public <T> Optional<T> readSmallModel(
             Term formula, Function<Interpretation, Optional<T>> reader) {
-        return Grounding.of(List.of(formula), vocabulary, QUICK_SCOPE, computedFunctions)
+        return ground(List.of(formula), QUICK_SCOPE)
                 .flatMap(it -> solve(it, QUICK_RESOURCE_LIMIT, reader));
     }
 
@@ -67,7 +64,7 @@ public record ModelFinder(
         for (var scope : SCOPES.subList(0, count)) {
             Translation.checkDeadline();
             var result =
-                    Grounding.of(formulas, vocabulary, scope, computedFunctions)
+                    ground(formulas, scope)
                             .flatMap(it ->
                                     solve(
                                             it,
@@ -78,6 +75,11 @@ public record ModelFinder(
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<Grounding> ground(List<Term> formulas, Scope scope) {
+        return Grounding.of(
+                formulas, Chosen.axiomsFor(formulas), vocabulary, scope, computedFunctions);
     }
 
     private <T> Optional<T> solve(

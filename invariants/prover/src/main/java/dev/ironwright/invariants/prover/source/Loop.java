@@ -4,6 +4,7 @@ import com.sun.source.tree.Tree;
 
 import dev.ironwright.invariants.prover.library.Extremes;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
+import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 
 import java.util.function.BiFunction;
@@ -48,6 +49,12 @@ record Loop(
     Value firstMatch(SymbolicCollection.Condition condition) {
         if (order != Order.OF_COLLECTION) {
             return Extremes.of(elements.filter(condition), order == Order.DESCENDING);
+        }
+        if (!elements.isOrdered()) {
+            throw new UnsupportedConstructException(
+                    "a loop whose result depends on the order of a set, a filtered list or the"
+                            + " network",
+                    InvariantLoop.REMEDY);
         }
         var matchingIndices =
                 SymbolicCollection.indices(elements.size())

@@ -62,7 +62,7 @@ public record SymbolicNetwork(
         Failures.failIf(
                 Terms.not(
                         destinations.allMatch(it ->
-                                UnknownCalls.isCallFunction(Role.indexOf(it).name())
+                                UnknownCalls.isOpaqueResult(Role.indexOf(it).name())
                                         ? Terms.TRUE
                                         : layout.hosts().contains(it))));
     }

@@ -402,11 +402,12 @@ public final class LivenessValidator {
             Translation.checkDeadline();
             comparisonCount++;
             if (calls.interpretation()
-                            .satisfies(
-                                    formulas.computeIfAbsent(
-                                            List.of(subject, name),
-                                            _ -> Failures.ignored(translation)))
-                    != expected) {
+                                    .satisfies(
+                                            formulas.computeIfAbsent(
+                                                    List.of(subject, name),
+                                                    _ -> Failures.ignored(translation)))
+                            != expected
+                    && !ChosenOrders.mayDifferFromJava(calls.interpretation())) {
                 throw new IllegalStateException(
                         "the translation disagrees with the compiled model, so nothing is proved: \"%s\" should be %s for %s in %s"
                                 .formatted(name, expected, size.size().description(), state));

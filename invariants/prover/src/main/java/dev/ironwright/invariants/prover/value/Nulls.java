@@ -5,7 +5,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Value.Choice;
 import dev.ironwright.invariants.prover.value.Value.Marker;
 
-/// The null that a map returns for an absent key.
+/// The null that a map returns for an absent key, or that a local variable is set to.
 ///
 /// It may be stored in a local variable and tested. Any other use counts as an exception, even
 /// where Java would pass it on, so records, collections and states never contain null.
