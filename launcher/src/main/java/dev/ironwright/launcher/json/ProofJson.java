@@ -96,7 +96,9 @@ public record ProofJson(
             @Nullable String claim,
             @Nullable String action,
             String answer,
-            @Nullable SolverCounterexampleJson counterexample) {
+            @Nullable SolverCounterexampleJson counterexample,
+            @Nullable String failedCheck,
+            List<String> loops) {
         static OpenObligationJson of(String modelName, ProofFindings.Failure failure) {
             var claim = failure.obligation().claimName();
             return new OpenObligationJson(
@@ -105,7 +107,9 @@ public record ProofJson(
                     failure.answer().label(),
                     failure.counterexample()
                             .map(it -> SolverCounterexampleJson.of(modelName, claim.orElse(""), it))
-                            .orElse(null));
+                            .orElse(null),
+                    failure.failedCheck().orElse(null),
+                    failure.loops());
         }
     }
 

@@ -3,7 +3,6 @@ package dev.ironwright.invariants.prover;
 import dev.ironwright.invariants.prover.library.Library;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
-import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.prover.solver.ModelFinder;
 import dev.ironwright.invariants.prover.solver.QueryFolder;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
@@ -26,6 +25,9 @@ import java.util.stream.LongStream;
 /// Collects the open obligations of a proof, each with the solver's counterexample if it has a
 /// small one. Another thread may read the results.
 final class FailureAnalysis {
+    /// Only so many failures are worth the queries that find a failed check.
+    private static final int MAX_RETRIED_FAILURES = 3;
+
     private final List<ProofFindings.Failure> failures = new CopyOnWriteArrayList<>();
     private final List<ModelSizes.SizedInstance> suspectSizes = new CopyOnWriteArrayList<>();
 
@@ -95,12 +97,17 @@ final class FailureAnalysis {
                         failure.obligation(),
                         failure.answer(),
                         Optional.empty(),
-                        failure.callsOpaqueCode()));
+                        failure.callsOpaqueCode(),
+                        Optional.empty(),
+                        failure.loops()));
     }
 
     /// Adds a failure with a counterexample that the compiled model confirms, or else with the first.
     void addExplained(
-            Obligations.Failure failure, ModelFinder finder, CounterexampleReader reader) {
+            Obligations.Failure failure,
+            ModelFinder finder,
+            CounterexampleReader reader,
+            FailedChecks checks) {
         add(failure); // The time may expire during the search.
         var obligation = failure.obligation();
         var step =
@@ -133,10 +140,19 @@ final class FailureAnalysis {
         boolean mayViolateContract =
                 failure.hasContracts() && best.filter(SolverCounterexample::isConfirmed).isEmpty();
         if ((size.isPresent() || best.isPresent()) && !mayViolateContract) {
-            failures.set(
-                    failures.size() - 1,
-                    new ProofFindings.Failure(
-                            obligation, Answer.SAT, best, failure.callsOpaqueCode()));
+            replaceLast(failures.getLast().withCounterexample(best));
         }
+        if (best.flatMap(SolverCounterexample::violatedClaim).isPresent()) {
+            replaceLast(
+                    failures.getLast()
+                            .withFailedCheck(checks.falseIn(obligation, best.orElseThrow())));
+        } else if (failures.size() <= MAX_RETRIED_FAILURES) {
+            replaceLast(
+                    failures.getLast().withFailedCheck(checks.unprovedIn(failure, reader.state())));
+        }
+    }
+
+    private void replaceLast(ProofFindings.Failure failure) {
+        failures.set(failures.size() - 1, failure);
     }
 }

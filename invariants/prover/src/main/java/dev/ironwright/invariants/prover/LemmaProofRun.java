@@ -14,6 +14,7 @@ import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.prover.solver.AnswerCache;
 import dev.ironwright.invariants.prover.solver.ObligationSolver;
 import dev.ironwright.invariants.prover.validation.Samples;
+import dev.ironwright.invariants.prover.value.Chosen;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 
@@ -44,6 +45,7 @@ final class LemmaProofRun {
     private final Consumer<String> progressListener;
     private Optional<Report> shortCheck = Optional.empty();
     private Optional<LemmaSearch> search = Optional.empty();
+    private Optional<FailedChecks> checks = Optional.empty();
     private int attemptCount;
     private volatile Optional<LemmaProof> proof = Optional.empty();
     private volatile Optional<LemmaProof.Search> failure = Optional.empty();
@@ -82,10 +84,14 @@ final class LemmaProofRun {
     /// Returns true if it finds and proves sufficient lemmas.
     boolean run(SafetyRun safety, Samples samples, Optional<Report> check, OpenObligation open) {
         shortCheck = check;
+        checks = Optional.of(new FailedChecks(safety.translated()));
         fail("the search was stopped");
         try {
             if (!safety.translated().contracts().isEmpty()) {
                 throw new SearchFailedException("the search does not support contracts");
+            }
+            if (Chosen.all().stream().anyMatch(Chosen::isLoop)) {
+                throw new SearchFailedException("the search does not support loop invariants");
             }
             if (!HangGuard.runWithinBudget(
                             budget.subBudget(workLimit()), () -> alternate(safety, samples, open))
@@ -123,7 +129,12 @@ final class LemmaProofRun {
                     var open =
                             new OpenObligation(
                                     it.obligation().claimName(), it.obligation().actionName());
-                    return new ProofFindings.Failure(open, Answer.SAT, it.counterexample());
+                    var conjunct =
+                            it.counterexample()
+                                    .filter(_ -> !budget.isExhausted())
+                                    .flatMap(step -> checks.orElseThrow().falseIn(open, step));
+                    return new ProofFindings.Failure(open, Answer.SAT, it.counterexample())
+                            .withFailedCheck(conjunct);
                 });
     }
 

@@ -48,17 +48,37 @@ public record ProofFindings(
             Optional<CounterexampleReader.ShownState> state) {}
 
     /// An open obligation, with the solver's answer.
+    ///
+    /// @param failedCheck a clause that states the loop invariant or the conjunct that is to blame
+    /// @param loops the locations of the loops that the solver knows only by their invariants
     public record Failure(
             OpenObligation obligation,
             Answer answer,
             Optional<SolverCounterexample> counterexample,
-            boolean dependsOnOpaqueCode) {
+            boolean dependsOnOpaqueCode,
+            Optional<String> failedCheck,
+            List<String> loops) {
 
         public Failure(
                 OpenObligation obligation,
                 Answer answer,
                 Optional<SolverCounterexample> counterexample) {
-            this(obligation, answer, counterexample, false);
+            this(obligation, answer, counterexample, false, Optional.empty(), List.of());
+        }
+
+        Failure withCounterexample(Optional<SolverCounterexample> found) {
+            return new Failure(
+                    obligation, Answer.SAT, found, dependsOnOpaqueCode, failedCheck, loops);
+        }
+
+        Failure withFailedCheck(Optional<String> check) {
+            return new Failure(
+                    obligation, answer, counterexample, dependsOnOpaqueCode, check, loops);
+        }
+
+        /// Returns true if the compiled model fails as the solver predicts.
+        public boolean isConfirmed() {
+            return counterexample.filter(SolverCounterexample::isConfirmed).isPresent();
         }
 
         /// Returns true if a step of the compiled model breaks the claim, or a state refutes its implication.

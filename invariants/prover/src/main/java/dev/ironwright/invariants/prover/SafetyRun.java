@@ -116,7 +116,9 @@ record SafetyRun(
                                     search.claims(),
                                     failure.premises());
                     finder.ifPresentOrElse(
-                            it -> analysis.addExplained(failure, it, reader),
+                            it ->
+                                    analysis.addExplained(
+                                            failure, it, reader, new FailedChecks(translated)),
                             () -> analysis.add(failure));
                     return finder.isPresent() && !translated.isDraft();
                 };

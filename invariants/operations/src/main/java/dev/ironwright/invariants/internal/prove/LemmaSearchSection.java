@@ -79,8 +79,11 @@ public record LemmaSearchSection(ProofDocument document) {
     void addObstacle(DocumentBuilder stepOut, DocumentBuilder out) {
         var obstacle = document.obstacle().orElseThrow();
         var instance = obstacle.counterexample().orElseThrow().size().instance();
-        new OpenObligationsSection(List.of(obstacle), document.loadedModel().sources(), stepOut)
-                .addCounterexample(obstacle);
+        var section =
+                new OpenObligationsSection(
+                        List.of(obstacle), document.loadedModel().sources(), stepOut);
+        section.addFailedCheck(obstacle, 0);
+        section.addCounterexample(obstacle);
         if (PacketOrder.isIgnoredIn(instance)) {
             out.addText(PacketOrder.advice(instance));
         }

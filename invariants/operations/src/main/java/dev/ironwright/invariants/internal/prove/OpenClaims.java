@@ -29,8 +29,10 @@ public record OpenClaims(ProofFindings findings, Sources sources) {
     /// Reports an open obligation with its counterexample, or else with the solver's result.
     public ReportDocument reportOf(ProofFindings.Failure failure) {
         var out = new DocumentBuilder();
+        var section = new OpenObligationsSection(List.of(failure), sources, out);
         if (failure.counterexample().isPresent()) {
-            new OpenObligationsSection(List.of(failure), sources, out).addCounterexample(failure);
+            section.addFailedCheck(failure, 1);
+            section.addCounterexample(failure);
         } else {
             out.addText(
                     Severity.BAD,
@@ -39,6 +41,7 @@ public record OpenClaims(ProofFindings findings, Sources sources) {
                             .formatted(
                                     failure.obligation().description(),
                                     OpenObligationsSection.statusOf(failure)));
+            section.addFailedCheck(failure, 1);
         }
         return out.build();
     }

@@ -7,7 +7,6 @@ import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.solver.Answer;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
-import dev.ironwright.invariants.prover.validation.SolverCounterexample;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Severity;
@@ -33,13 +32,19 @@ record OpenObligationsSection(
         for (var failure : failures) {
             out.addText(
                     Severity.BAD, 1, failure.obligation().description() + ": " + statusOf(failure));
+            addFailedCheck(failure, 2);
         }
+    }
+
+    void addFailedCheck(ProofFindings.Failure failure, int indent) {
+        failure.failedCheck()
+                .ifPresent(it -> out.addText(Severity.BAD, indent, "Not proved that " + it + "."));
     }
 
     static String statusOf(ProofFindings.Failure failure) {
         return switch (failure.answer()) {
             case SAT ->
-                    failure.counterexample().filter(SolverCounterexample::isConfirmed).isPresent()
+                    failure.isConfirmed()
                             ? "has a counterexample, confirmed by the compiled model"
                             : "has a counterexample, not confirmed";
             case RESOURCE_LIMIT -> "the solver reached its resource limit";
@@ -142,8 +147,13 @@ record OpenObligationsSection(
 
     /// Returns the next step after a failure for which no step is known to break a claim.
     static String adviceFor(ProofFindings.Failure failure) {
-        if (failure.dependsOnOpaqueCode()
-                && failure.counterexample().filter(SolverCounterexample::isConfirmed).isEmpty()) {
+        if (!failure.loops().isEmpty() && !failure.isConfirmed()) {
+            return "The solver knows the variables of a loop (%s) only from the assert statements at the start of its body. Even true ones may be too weak: assert all that the next iteration and the code after the loop need. Otherwise a lemma%s is missing, or a longer run has a bug."
+                    .formatted(
+                            String.join(", ", failure.loops()),
+                            failure.dependsOnOpaqueCode() ? " or a Contract" : "");
+        }
+        if (failure.dependsOnOpaqueCode() && !failure.isConfirmed()) {
             return "The solver knows the results of opaque code only from contracts. If the claim"
                     + " depends on them, add a Contract, weaken its requires(), or prove that by"
                     + " a lemma. Otherwise add a lemma that excludes the step.";

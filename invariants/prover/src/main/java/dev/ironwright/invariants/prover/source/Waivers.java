@@ -42,14 +42,7 @@ public final class Waivers {
     /// @param translation translates the proof again, which announces its checks in order
     /// @param proof translates it again, and returns true if the solver then succeeds
     public static Optional<String> firstFailing(Runnable translation, BooleanSupplier proof) {
-        var announced = new LinkedHashSet<String>();
-        Predicate<String> recorder =
-                it -> {
-                    announced.add(it);
-                    return false;
-                };
-        ScopedValue.where(WAIVED, recorder).run(translation);
-        var checks = List.copyOf(announced);
+        var checks = announcedBy(translation);
         int provedCount = -1;
         int failedCount = checks.size();
         while (provedCount + 1 < failedCount) {
@@ -62,6 +55,18 @@ public final class Waivers {
             }
         }
         return provedCount < 0 ? Optional.empty() : Optional.of(checks.get(provedCount));
+    }
+
+    /// Returns the checks that a translation announces, in order.
+    public static List<String> announcedBy(Runnable translation) {
+        var announced = new LinkedHashSet<String>();
+        Predicate<String> recorder =
+                it -> {
+                    announced.add(it);
+                    return false;
+                };
+        ScopedValue.where(WAIVED, recorder).run(translation);
+        return List.copyOf(announced);
     }
 
     /// Returns true while a failure is being explained.
