@@ -32,14 +32,24 @@ import java.util.stream.Stream;
 /// a counterexample to induction. Both are sought near the default bounds and at those of the
 /// solver's counterexamples. Unless a small one is found, a shallow search at large sizes follows.
 final class CounterexampleSearch {
-    private static final int MAX_INSTANCES = 8;
-    private static final int MAX_INDUCTION_INSTANCES = 4;
+    /// The numbers of instances for each kind of search, and of states for each instance.
+    private record Limits(
+            int smallCount,
+            long smallStates,
+            int inductionCount,
+            int largeCount,
+            long largeStates) {}
+
     private static final long MAX_STATES = 100_000;
+    private static final Limits USUAL = new Limits(8, MAX_STATES, 4, 9, 20_000);
+
+    /// A proof about a loop mostly fails for a weak invariant, which no search can show.
+    private static final Limits FOR_LOOPS = new Limits(3, 3_000, 0, 3, 1_000);
+
     private static final long INDUCTION_WORK = Work.ofSeconds(10);
     private static final long SUGGESTION_WORK = Work.ofSeconds(4);
     private static final List<Integer> LARGE_SIZES = List.of(8, 20, 50);
-    private static final int MAX_LARGE_INSTANCES = 9;
-    private static final long MAX_LARGE_STATES = 20_000;
+
     private static final int MAX_SUSPECT_INSTANCES = 3;
 
     private final ModelSizes modelSizes;
@@ -61,21 +71,32 @@ final class CounterexampleSearch {
     ProofOutcome explain(
             FailureAnalysis analysis, List<ClaimType> requiredClaims, List<SymbolicClaim> claims) {
         var obligation = analysis.failures().getFirst().obligation();
-        var nearbySizes = modelSizes.nearby().stream().limit(MAX_INSTANCES).toList();
+        boolean blamesLoops =
+                analysis.failures().stream()
+                        .allMatch(it -> !it.loops().isEmpty() && !it.isConfirmed());
+        var limits = blamesLoops ? FOR_LOOPS : USUAL;
+        var nearbySizes = modelSizes.nearby().stream().limit(limits.smallCount).toList();
         var smallSizes =
                 ModelSizes.distinct(
                         Stream.concat(nearbySizes.stream(), analysis.suspectSizes().stream()));
         var violation =
                 firstOutcome(
                         smallSizes,
-                        MAX_INSTANCES + MAX_SUSPECT_INSTANCES,
-                        size -> searchForViolation(size, MAX_STATES, requiredClaims, obligation));
+                        limits.smallCount + MAX_SUSPECT_INSTANCES,
+                        size ->
+                                searchForViolation(
+                                        size, limits.smallStates, requiredClaims, obligation));
         Supplier<Optional<ProofOutcome>> largeViolation =
                 () ->
                         firstOutcome(
                                 modelSizes.enlarged(LARGE_SIZES),
-                                MAX_LARGE_INSTANCES,
-                                size -> searchLargeInstance(size, requiredClaims, obligation));
+                                limits.largeCount,
+                                size ->
+                                        searchLargeInstance(
+                                                size,
+                                                limits.largeStates,
+                                                requiredClaims,
+                                                obligation));
         var confirmed = Values.filter(analysis.failures(), ProofFindings.Failure::breaksClaim);
         if (!confirmed.isEmpty()) {
             var size = confirmed.getFirst().counterexample().orElseThrow().size();
@@ -84,7 +105,7 @@ final class CounterexampleSearch {
                     .orElseGet(() -> confirmedOutcome(confirmed, size, claims));
         }
         // Lemmas cannot repair the initial states, so induction has nothing to explain there.
-        int inductionCount = obligation.actionName().isPresent() ? MAX_INDUCTION_INSTANCES : 0;
+        int inductionCount = obligation.actionName().isPresent() ? limits.inductionCount : 0;
         return violation
                 .or(() ->
                         firstOutcome(
@@ -147,8 +168,11 @@ final class CounterexampleSearch {
     /// Searches the first few levels. An error counts only if the open obligation is about errors,
     /// because a large instance may also exceed a limit of the explorer.
     private Optional<ProofOutcome> searchLargeInstance(
-            ModelSizes.SizedInstance size, List<ClaimType> claims, OpenObligation obligation) {
-        return searchForViolation(size, MAX_LARGE_STATES, claims, obligation)
+            ModelSizes.SizedInstance size,
+            long maxStates,
+            List<ClaimType> claims,
+            OpenObligation obligation) {
+        return searchForViolation(size, maxStates, claims, obligation)
                 .filter(outcome ->
                         obligation.claimName().isEmpty()
                                 || (outcome instanceof ProofOutcome.Violated(var _, var search)
