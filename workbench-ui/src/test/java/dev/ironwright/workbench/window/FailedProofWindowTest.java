@@ -95,8 +95,8 @@ class FailedProofWindowTest {
             }
             """;
 
-    private static final String LOCKED = lemma("LockedIsShut", "locked", "shut");
-    private static final String TIMED = lemma("TimedIsShut", "timed", "shut");
+    static final String LOCKED = lemma("LockedIsShut", "locked", "shut");
+    static final String TIMED = lemma("TimedIsShut", "timed", "shut");
     private static final String HOT = lemma("HotIsTimed", "hot", "timed");
 
     @TempDir private Path folder;
@@ -128,7 +128,7 @@ class FailedProofWindowTest {
         return window;
     }
 
-    private static ProofResult run(OpenWindow window, String button) {
+    static ProofResult run(OpenWindow window, String button) {
         var earlier = Fx.call(window.model().claims().proof().resultProperty()::get);
         window.await(window.model().claimActions().canCheck(), it -> it);
         window.click(button);
@@ -148,14 +148,14 @@ class FailedProofWindowTest {
                 .verdict();
     }
 
-    private static String text(OpenWindow window, String selector) {
+    static String text(OpenWindow window, String selector) {
         return Fx.call(() ->
                 window.all(selector + " .label").stream()
                         .map(it -> ((Labeled) it).getText())
                         .collect(Collectors.joining("\n")));
     }
 
-    private static void assertNothingIsGreen(OpenWindow window) {
+    static void assertNothingIsGreen(OpenWindow window) {
         Fx.awaitPulses(2);
         for (var selector :
                 List.of(".banner-good", ".claims-page .icon-good", ".claims-page .cell-good")) {
