@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -51,6 +52,16 @@ public record ModelFinder(
             Term formula, Function<Interpretation, Optional<T>> reader) {
         return ground(List.of(formula), QUICK_SCOPE)
                 .flatMap(it -> solve(it, QUICK_RESOURCE_LIMIT, reader));
+    }
+
+    /// Passes a model to the visitor, if a short search finds one.
+    public void visitSmallModel(Term formula, Consumer<Interpretation> visitor) {
+        readSmallModel(
+                formula,
+                model -> {
+                    visitor.accept(model);
+                    return Optional.empty();
+                });
     }
 
     /// Returns the reader's first result. It is given at most one model for each scope.
