@@ -1,11 +1,15 @@
 package dev.ironwright.launcher.json;
 
+import com.google.gson.JsonObject;
+
+import dev.ironwright.invariants.internal.generate.ComparisonCoverage;
 import dev.ironwright.invariants.internal.generate.GenerationResult;
 import dev.ironwright.invariants.internal.generate.Verification;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The output of `generate --format json`.
@@ -17,7 +21,62 @@ public record GenerationJson(
         List<String> files,
         List<String> upgrade,
         Optional<SimulationJson> simulation,
+        Optional<ComparisonJson> comparison,
+        Optional<DifferenceJson> sampledDifference,
         Optional<VerificationJson> verification) {
+
+    record ComparisonJson(
+            List<SampleJson> samples,
+            List<String> notEnlarged,
+            int branches,
+            int unreachedBranches,
+            List<LineJson> unreachedLines) {
+        static ComparisonJson of(ComparisonCoverage coverage) {
+            return new ComparisonJson(
+                    Json.mapToList(
+                            coverage.samples(),
+                            it ->
+                                    new SampleJson(
+                                            it.name(), it.bounds(), it.hostSteps(), it.problem())),
+                    coverage.notEnlarged(),
+                    coverage.branches(),
+                    coverage.unreachedBranches(),
+                    Json.mapToList(
+                            coverage.unreachedLines(),
+                            it ->
+                                    new LineJson(
+                                            it.file(),
+                                            it.line(),
+                                            it.source(),
+                                            it.branches(),
+                                            it.unreached())));
+        }
+    }
+
+    record SampleJson(
+            String name, Map<String, String> settings, long hostSteps, Optional<String> problem) {}
+
+    record LineJson(String file, int line, String source, int branches, int unreached) {}
+
+    record DifferenceJson(
+            Map<String, String> settings,
+            String step,
+            String model,
+            String code,
+            Optional<JsonObject> trace) {
+        static DifferenceJson of(String modelName, GenerationResult.SampledDifference it) {
+            var trace =
+                    it.trace()
+                            .map(walk ->
+                                    ModelJsonEncoder.encodeTrace(
+                                            modelName,
+                                            it.instance(),
+                                            "reached",
+                                            walk,
+                                            Optional.empty()));
+            return new DifferenceJson(it.bounds(), it.step(), it.model(), it.code(), trace);
+        }
+    }
 
     record SimulationJson(
             int servers,
@@ -104,6 +163,8 @@ public record GenerationJson(
                         .orElse(List.of()),
                 result.upgrade(),
                 result.trial().flatMap(SimulationJson::of),
+                result.coverage().map(ComparisonJson::of),
+                result.sampledDifference().map(it -> DifferenceJson.of(modelName, it)),
                 result.verification().map(VerificationJson::of));
     }
 }

@@ -42,6 +42,15 @@ final class ModelJsonEncoder {
             String verdictLabel,
             Trace trace,
             String claimName) {
+        return encodeTrace(modelName, instance, verdictLabel, trace, Optional.of(claimName));
+    }
+
+    static JsonObject encodeTrace(
+            String modelName,
+            Instance instance,
+            String verdictLabel,
+            Trace trace,
+            Optional<String> claimName) {
         var origin =
                 new TraceOrigin(
                         modelName,
@@ -49,7 +58,7 @@ final class ModelJsonEncoder {
                         ModelDescriptions.boundValues(instance),
                         instance.setup().network(),
                         verdictLabel,
-                        Optional.of(claimName),
+                        claimName,
                         Loader.classPath(instance.model()));
         return ItfWriter.traceJson(origin, TraceTree.of(trace, instance));
     }

@@ -233,6 +233,27 @@ class GenerateTest {
 
     @Tag("integration")
     @Test
+    void jsonHasTheUnreachedBranchesAndASampledDifference() throws IOException {
+        String[] command = {
+            "generate", "lock", "--out", folder.toString(), "--keep", "--format", "json"
+        };
+        var comparison = Run.of(command).json().getAsJsonObject("comparison");
+        assertEquals(0, comparison.get("unreachedBranches").getAsInt(), comparison::toString);
+        assertEquals(4, comparison.getAsJsonArray("samples").size());
+
+        var host = folder.resolve("src/main/java/lock/Host.java");
+        Files.writeString(host, PACKED.replace("new Locked(epoch)", "new Locked(epoch % 16)"));
+        Files.writeString(host.resolveSibling("Sign.java"), SIGN);
+        var run = Run.of(command);
+
+        assertEquals(17, run.exit(), run::toString);
+        var difference = run.json().getAsJsonObject("sampledDifference");
+        assertEquals("21", difference.getAsJsonObject("settings").get("lastEpoch").getAsString());
+        assertEquals(30, difference.getAsJsonObject("trace").getAsJsonArray("states").size());
+    }
+
+    @Tag("integration")
+    @Test
     void warnsThatServersDoNotEnforceInitialConditions() {
         var run = Run.of("generate", "alternating-bit", "--out", folder.resolve("code").toString());
         assertTrue(run.out().contains("initial states that each server chooses alone"), run::out);

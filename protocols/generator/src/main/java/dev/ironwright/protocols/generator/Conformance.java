@@ -1,6 +1,7 @@
 package dev.ironwright.protocols.generator;
 
 import dev.ironwright.protocols.generator.cells.Comparison;
+import dev.ironwright.protocols.generator.cells.Target;
 import dev.ironwright.protocols.generator.compile.Compiled;
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.compile.MemoryLoader;
@@ -103,10 +104,15 @@ public sealed interface Conformance {
         var loader =
                 new MemoryLoader(
                         compilation.classes(), loadedModel.model().type().getClassLoader());
+        return check(loadedModel, project.conformanceTarget(loader), checkedInstances);
+    }
+
+    /// Tests a project that is already compiled.
+    /// For internal use; this member is not public API.
+    static Conformance check(Loaded loadedModel, Target target, List<Reached> checkedInstances) {
         var totalCounts = new Counts(0, 0, 0);
         for (var checkedInstance : checkedInstances) {
-            var comparison =
-                    new Comparison(project.conformanceTarget(loader), checkedInstance.instance());
+            var comparison = new Comparison(target, checkedInstance.instance());
             try {
                 comparison.compareStarts();
                 checkedInstance.cells().forEach(comparison::compare);
@@ -123,7 +129,9 @@ public sealed interface Conformance {
         return new Same(totalCounts);
     }
 
-    private static Conformance of(Comparison comparison) {
+    /// Returns the result of a comparison so far.
+    /// For internal use; this member is not public API.
+    static Conformance of(Comparison comparison) {
         var counts =
                 new Counts(
                         comparison.initialStateCount(),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.generator.internal.coverage.BranchCoverage;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -181,7 +182,15 @@ class JavaIdiomsTest {
     private static void assertConforms(Loaded model, Map<String, String> settings) {
         var instance = model.model().within(settings, Optional.empty());
         var cells = ReachableCells.cells(instance, 2_000);
-        var result = Conformance.check(model, Generator.generate(model), cells, instance);
+        var project = Generator.generate(model);
+        var result = Conformance.check(model, project, cells, instance);
+        var coverage =
+                new BranchCoverage(
+                        project,
+                        InMemory.compile(project.sources()).classes(),
+                        model.model().type().getClassLoader());
+        var reached = List.of(new Conformance.Reached(instance, cells));
+        assertEquals(result, Conformance.check(model, coverage.target(), reached), "with probes");
         var counts = assertInstanceOf(Conformance.Same.class, result, result::toString).counts();
         assertEquals(instance.hosts().size(), counts.starts());
         assertTrue(counts.messages() > 0);

@@ -11,6 +11,7 @@ import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.LocalPaths;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.Evidence;
 import dev.ironwright.protocols.generator.GeneratedProject;
@@ -18,10 +19,13 @@ import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.KeptEdits;
 import dev.ironwright.protocols.generator.TakenClassNames;
 import dev.ironwright.protocols.generator.UpgradePreview;
+import dev.ironwright.protocols.generator.compile.Compiled;
+import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.generator.internal.TrialPlan;
 import dev.ironwright.protocols.generator.internal.TrialRequests;
+import dev.ironwright.protocols.generator.internal.coverage.BranchCoverage;
 import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Loaded;
 
@@ -219,43 +223,64 @@ public record CodeGeneration(
                         instanceof Verdict.Failed(var error, var _)) {
             return document.modelErrorResult(error, loadedModel.sources());
         }
-        var conformanceResult =
-                Conformance.check(loadedModel, projectWithEdits, stepCollector.collectedSteps());
+        var compilation = InMemory.compile(projectWithEdits.sources());
+        if (!compilation.errors().isEmpty()) {
+            return control.stopped()
+                    ? document.cancelledResult()
+                    : document.uncompilableResult(
+                            Values.map(compilation.errors(), Compiled.Fault::toString));
+        }
+        var branches =
+                new BranchCoverage(
+                        projectWithEdits,
+                        compilation.classes(),
+                        loadedModel.model().type().getClassLoader());
+        var conformance =
+                Conformance.check(loadedModel, branches.target(), stepCollector.collectedSteps());
+        var samples = new SampledComparison(report, branches, control);
+        if (conformance.passed()) {
+            var difference = samples.run(project.server().map(_ -> serverSettings));
+            difference.ifPresent(document::addSampledDifference);
+            conformance = difference.map(ComparingWalker.Result::conformance).orElse(conformance);
+        }
         if (control.stopped()) {
             return document.cancelledResult();
         }
-        stepCollector.samplingNotes().forEach(document::addNote);
-        return switch (conformanceResult) {
-            case Conformance.Same(var comparisonCounts) -> {
-                var trial = tryServers(projectWithEdits, report, document.isViolated());
-                trial.ifPresent(document::addTrial);
-                var failure = trial.flatMap(TrialReport::blockingFailure);
-                if (failure.isPresent() || control.stopped()) {
-                    yield failure.map(document::failedServersResult)
-                            .orElseGet(document::cancelledResult);
-                }
-                var evidence =
-                        evidenceFrom(report, document.verdictLabel(), comparisonCounts.cells());
-                var fullProject =
-                        new OutdatedEdits(edits)
-                                .addTo(
-                                        complete(
-                                                project.checked(evidence),
-                                                document.evidence(),
-                                                trial));
-                writeProject(fullProject, edits, document);
-                boolean hasClients = report.instance().setup().serves();
-                project.missingServerNotice()
-                        .ifPresent(notice -> document.addMissingServerNotice(notice, hasClients));
-                yield document.writtenResult(
-                        comparisonCounts,
-                        GenerationResult.WrittenProject.of(fullProject, outputOptions.folder));
-            }
-            case Conformance.Different mismatches ->
-                    document.mismatchResult(mismatches, ConstantComparisons.describe(loadedModel));
-            case Conformance.Uncompilable(var compileErrors) ->
-                    document.uncompilableResult(compileErrors);
-        };
+        stepCollector.samplingNotes(samples.enabledActions()).forEach(document::addNote);
+        if (conformance instanceof Conformance.Different mismatches) {
+            return document.mismatchResult(mismatches, ConstantComparisons.describe(loadedModel));
+        }
+        var counts = ((Conformance.Same) conformance).counts();
+        var coverage = samples.coverage();
+        document.addCoverage(coverage, VerificationReadme.reportFileOf(project));
+        var checkedProject =
+                project.checked(evidenceFrom(report, document.verdictLabel(), counts.cells()));
+        return tryAndWrite(
+                coverage.addTo(checkedProject), edits, report, counts, document, control);
+    }
+
+    private GenerationResult tryAndWrite(
+            GeneratedProject project,
+            KeptEdits edits,
+            Report report,
+            Conformance.Counts comparisonCounts,
+            GenerationDocument document,
+            Control control) {
+        var trial = tryServers(edits.files().in(project), report, document.isViolated());
+        trial.ifPresent(document::addTrial);
+        var failure = trial.flatMap(TrialReport::blockingFailure);
+        if (failure.isPresent() || control.stopped()) {
+            return failure.map(document::failedServersResult).orElseGet(document::cancelledResult);
+        }
+        var fullProject =
+                new OutdatedEdits(edits).addTo(complete(project, document.evidence(), trial));
+        writeProject(fullProject, edits, document);
+        boolean hasClients = report.instance().setup().serves();
+        project.missingServerNotice()
+                .ifPresent(notice -> document.addMissingServerNotice(notice, hasClients));
+        return document.writtenResult(
+                comparisonCounts,
+                GenerationResult.WrittenProject.of(fullProject, outputOptions.folder));
     }
 
     private Evidence evidenceFrom(Report report, String verdictLabel, long comparedStepCount) {

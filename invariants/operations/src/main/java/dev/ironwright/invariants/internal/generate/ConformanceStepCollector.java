@@ -131,11 +131,14 @@ final class ConformanceStepCollector {
     }
 
     /// Describes what was sampled, and names the actions that no collected step enables.
-    List<Sentence> samplingNotes() {
+    ///
+    /// @param comparedActions the actions that other comparisons have enabled
+    List<Sentence> samplingNotes(Set<String> comparedActions) {
         var neverEnabledActions = new TreeSet<String>();
         model.actions().stream()
                 .filter(action -> !model.isOfSearch(action))
                 .forEach(action -> neverEnabledActions.add(action.name()));
+        neverEnabledActions.removeAll(comparedActions);
         for (var stepSet : collectedSteps) {
             for (var evaluatedStep : stepSet.cells()) {
                 if (isEnabled(evaluatedStep.answer())) {
@@ -156,7 +159,7 @@ final class ConformanceStepCollector {
         return sentences;
     }
 
-    private static boolean isEnabled(Outcome<?> outcome) {
+    static boolean isEnabled(Outcome<?> outcome) {
         return outcome instanceof Outcome.OneOf<?>(var alternatives)
                 ? !alternatives.isEmpty()
                 : !(outcome instanceof Outcome.Skip<?>);

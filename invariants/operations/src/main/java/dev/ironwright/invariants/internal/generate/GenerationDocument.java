@@ -56,6 +56,8 @@ final class GenerationDocument {
     private Optional<ServerTrial> trial = Optional.empty();
     private ClaimEvidence evidence = ClaimEvidence.NONE;
     private List<String> upgradeEffects = List.of();
+    private Optional<ComparisonCoverage> coverage = Optional.empty();
+    private Optional<GenerationResult.SampledDifference> sampledDifference = Optional.empty();
 
     GenerationDocument(Report report, KeptEdits edits) {
         this.report = report;
@@ -201,6 +203,24 @@ final class GenerationDocument {
                 Sentence.bad(
                         "Not exported: ",
                         "the claims do not meet --require; nothing was written."));
+    }
+
+    void addCoverage(ComparisonCoverage reached, String reportFile) {
+        coverage = Optional.of(reached);
+        reached.addTo(out, reportFile);
+    }
+
+    void addSampledDifference(ComparingWalker.Result sample) {
+        var mismatch = ((Conformance.Different) sample.conformance()).first().getFirst();
+        var difference =
+                new GenerationResult.SampledDifference(
+                        sample.instance(),
+                        sample.trace(),
+                        mismatch.where(),
+                        mismatch.expected(),
+                        mismatch.got());
+        sampledDifference = Optional.of(difference);
+        difference.addTo(out);
     }
 
     void addTrial(TrialReport trialReport) {
@@ -390,6 +410,8 @@ final class GenerationDocument {
                 verification,
                 trial,
                 evidence,
-                upgradeEffects);
+                upgradeEffects,
+                coverage,
+                sampledDifference);
     }
 }

@@ -1,16 +1,23 @@
 package dev.ironwright.invariants.internal.generate;
 
+import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.options.CommandLineBuilder;
+import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.document.DocumentBlock;
+import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.generator.GeneratedFile;
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
+import dev.ironwright.protocols.model.Instance;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The outcome of code generation, with the report that both front ends display.
@@ -21,6 +28,7 @@ import java.util.Optional;
 /// @param trial the trial of the servers, if the project has servers and matches the model
 /// @param evidence the earlier results, with those of this run
 /// @param upgrade what the servers will do with the earlier export's data and clients
+/// @param coverage the extent of the comparison, if the code matches the model
 public record GenerationResult(
         Status status,
         ReportDocument document,
@@ -29,7 +37,41 @@ public record GenerationResult(
         Optional<Verification> verification,
         Optional<ServerTrial> trial,
         ClaimEvidence evidence,
-        List<String> upgrade) {
+        List<String> upgrade,
+        Optional<ComparisonCoverage> coverage,
+        Optional<SampledDifference> sampledDifference) {
+
+    /// A difference between the code and the model that only a sample showed.
+    ///
+    /// @param trace leads to the state with the difference, unless an initial state differs
+    public record SampledDifference(
+            Instance instance, Optional<Trace> trace, String step, String model, String code) {
+        /// Returns the bounds in the syntax of `--set`.
+        public Map<String, String> bounds() {
+            return SampleBounds.settingsOf(instance);
+        }
+
+        void addTo(DocumentBuilder out) {
+            var settings =
+                    bounds().isEmpty()
+                            ? ""
+                            : ", with " + ComparisonCoverage.formatSettings(bounds());
+            out.addText(
+                    Severity.BAD,
+                    1,
+                    "The code differs in a state that the check did not reach" + settings + ".");
+            trace.ifPresent(it -> {
+                var titled = new TitledTrace(it, "reached", "differs from its code", step);
+                out.add(
+                        new DocumentBlock.FullTrace(
+                                "A random walk to that state (%s)"
+                                        .formatted(TextFormat.formatCount(it.length(), "state")),
+                                instance,
+                                titled));
+                out.addGap();
+            });
+        }
+    }
 
     /// A project on disk.
     ///

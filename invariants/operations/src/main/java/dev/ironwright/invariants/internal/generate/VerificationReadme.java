@@ -69,6 +69,11 @@ final class VerificationReadme {
                 : result;
     }
 
+    /// Returns the project's file that has the claims with their assumptions.
+    static String reportFileOf(GeneratedProject project) {
+        return project.file(REPORT_FILE).isPresent() ? REPORT_FILE : "README.md";
+    }
+
     private static String summary(Verification verification) {
         var blocks = new ArrayList<>(alerts(verification));
         blocks.addAll(theorem(verification, "in " + REPORT_FILE));
@@ -214,7 +219,7 @@ final class VerificationReadme {
                 .toList();
     }
 
-    private static String list(List<String> items) {
+    static String list(List<String> items) {
         return items.stream().map(item -> "- " + escaped(item)).collect(Collectors.joining("\n"));
     }
 

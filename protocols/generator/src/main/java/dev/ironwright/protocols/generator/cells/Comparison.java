@@ -39,6 +39,7 @@ public final class Comparison {
     private final GeneratedCodeRunner runner;
     private final CodecRoundTrip codecRoundTrip;
     private final Instance instance;
+    private final boolean isOfSamples;
     private final List<Difference> reportedDifferences = new ArrayList<>();
     private final Set<Message> sentMessages = new LinkedHashSet<>();
     private long evaluationCount;
@@ -46,10 +47,22 @@ public final class Comparison {
     private long mismatchCount;
 
     public Comparison(Target target, Instance instance) {
+        this(target, instance, false);
+    }
+
+    private Comparison(Target target, Instance instance, boolean isOfSamples) {
+        this.isOfSamples = isOfSamples;
         this.translator = new ValueTranslator(target);
         this.runner = new GeneratedCodeRunner(target, translator, instance);
         this.codecRoundTrip = new CodecRoundTrip(target);
         this.instance = instance;
+    }
+
+    /// Returns a comparison that throws, and reports no mismatch, for a value that has no
+    /// generated counterpart, such as a message that only a fault sends.
+    /// For internal use; this member is not public API.
+    public static Comparison ofSamples(Target target, Instance instance) {
+        return new Comparison(target, instance, true);
     }
 
     /// A mismatch between the outcomes of the model and the generated code.
@@ -87,7 +100,7 @@ public final class Comparison {
 
     private <H> void compareInitialState(int hostIndex, Setup.Role<H> role) {
         var host = instance.hosts().get(hostIndex);
-        var caseDescription = "initial state of " + host;
+        Supplier<String> caseDescription = () -> "initial state of " + host;
         try {
             var outcome = role.start().apply(instance.local(hostIndex));
             var expectedResult = toResult(host, outcome, List.of());
@@ -96,10 +109,7 @@ public final class Comparison {
         } catch (Ungeneratable e) {
             throw e;
         } catch (RuntimeException e) {
-            recordMismatch(
-                    caseDescription,
-                    "an initial state",
-                    "cannot be compared: " + failureMessage(e));
+            recordFailure(caseDescription, "an initial state", e);
         }
     }
 
@@ -110,7 +120,7 @@ public final class Comparison {
             return;
         }
         evaluationCount++;
-        var caseDescription = describeTestCase(testCase);
+        Supplier<String> caseDescription = () -> describeTestCase(testCase);
         try {
             var expectedResult =
                     toResult(
@@ -127,8 +137,7 @@ public final class Comparison {
         } catch (Ungeneratable e) {
             throw e;
         } catch (RuntimeException e) {
-            recordMismatch(
-                    caseDescription, "an outcome", "cannot be compared: " + failureMessage(e));
+            recordFailure(caseDescription, "an outcome", e);
         }
     }
 
@@ -145,8 +154,15 @@ public final class Comparison {
         return Iterables.indexOf(results, it -> isSameResult(expected, it));
     }
 
-    private static String failureMessage(RuntimeException e) {
-        return Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
+    private void recordFailure(
+            Supplier<String> caseDescription, String expectedText, RuntimeException failure) {
+        if (isOfSamples && failure instanceof UntranslatableValueException) {
+            throw failure;
+        }
+        var reason =
+                Objects.requireNonNullElse(
+                        failure.getMessage(), failure.getClass().getSimpleName());
+        recordMismatch(caseDescription, expectedText, "cannot be compared: " + reason);
     }
 
     private Object translateInput(Object input) {
@@ -177,7 +193,7 @@ public final class Comparison {
         if (packets.size() > inbox.size()) {
             var paddedInbox = translator.translateNonNull(new Inbox<>(inbox.host(), packets));
             compareResults(
-                    describeTestCase(testCase) + " with irrelevant messages added",
+                    () -> describeTestCase(testCase) + " with irrelevant messages added",
                     expectedResult,
                     runner.runAction(testCase, Optional.of(paddedInbox)));
         }
@@ -226,7 +242,9 @@ public final class Comparison {
     }
 
     private void compareResults(
-            String caseDescription, ActionResult expectedResult, ActionResult actualResult) {
+            Supplier<String> caseDescription,
+            ActionResult expectedResult,
+            ActionResult actualResult) {
         if (!isSameResult(expectedResult, actualResult)) {
             recordMismatch(caseDescription, expectedResult.toString(), actualResult.toString());
         }
@@ -240,10 +258,12 @@ public final class Comparison {
         }
     }
 
-    private void recordMismatch(String caseDescription, String expectedText, String actualText) {
+    private void recordMismatch(
+            Supplier<String> caseDescription, String expectedText, String actualText) {
         mismatchCount++;
         if (reportedDifferences.size() < MAX_REPORTED_MISMATCHES) {
-            reportedDifferences.add(new Difference(caseDescription, expectedText, actualText));
+            reportedDifferences.add(
+                    new Difference(caseDescription.get(), expectedText, actualText));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.generator.cells;
 
+import com.google.common.base.Suppliers;
+
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.BoundsType;
 import dev.ironwright.protocols.model.Cell;
@@ -8,6 +10,7 @@ import dev.ironwright.protocols.model.Records;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -25,14 +29,22 @@ final class GeneratedCodeRunner {
     private final Target target;
     private final ValueTranslator translator;
     private final Instance instance;
+    private final Set<Class<?>> boundsClasses;
+    private final Record configuredBounds;
     private final Map<String, GeneratedHostClass> hostClassesByRole = new HashMap<>();
     private final Map<String, Method> methodsByAction = new HashMap<>();
+    private final Map<HostId, Object> localsByHost = new HashMap<>();
+    private final Supplier<Constructor<?>> outboxConstructor;
     private final Optional<Class<?>> choiceInterface;
 
     GeneratedCodeRunner(Target target, ValueTranslator translator, Instance instance) {
         this.target = target;
         this.translator = translator;
         this.instance = instance;
+        this.boundsClasses = BoundsType.parts(instance.bounds().getClass());
+        this.configuredBounds = BoundsType.configured(instance.bounds());
+        this.outboxConstructor =
+                Suppliers.memoize(() -> target.requireSupportClass("Outbox").getConstructors()[0]);
         this.choiceInterface = target.findSupportClass("Choice");
     }
 
@@ -142,21 +154,22 @@ final class GeneratedCodeRunner {
     private Map<Class<?>, Object> constructorDependencies(HostId host) {
         var dependencies = new HashMap<Class<?>, Object>();
         var translatedHostId = translator.translateNonNull(host);
-        var localClass = target.requireSupportClass("Local");
-        var outboxClass = target.requireSupportClass("Outbox");
-        dependencies.put(
-                localClass,
-                Records.construct(
-                        localClass,
-                        translatedHostId,
-                        translator.translateNonNull(instance.hosts())));
+        var local =
+                localsByHost.computeIfAbsent(
+                        host,
+                        _ ->
+                                Records.construct(
+                                        target.requireSupportClass("Local"),
+                                        translatedHostId,
+                                        translator.translateNonNull(instance.hosts())));
+        dependencies.put(local.getClass(), local);
         try {
-            dependencies.put(
-                    outboxClass, outboxClass.getConstructors()[0].newInstance(translatedHostId));
+            var outbox = outboxConstructor.get().newInstance(translatedHostId);
+            dependencies.put(outbox.getClass(), outbox);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot instantiate the generated Outbox class", e);
         }
-        var configuredBounds = BoundsType.configured(instance.bounds());
+
         if (target.types().containsKey(configuredBounds.getClass().getName())) {
             var translatedBounds = translator.translateNonNull(configuredBounds);
             dependencies.put(translatedBounds.getClass(), translatedBounds);
@@ -169,7 +182,7 @@ final class GeneratedCodeRunner {
     private List<@Nullable Object> actionArguments(Cell testCase) {
         var arguments = new ArrayList<@Nullable Object>();
         for (var component : Records.components(testCase.action().getClass())) {
-            if (!BoundsType.isPart(instance.bounds().getClass(), component.getType())) {
+            if (!boundsClasses.contains(component.getType())) {
                 arguments.add(translator.translate(Records.get(component, testCase.action())));
             }
         }
@@ -195,7 +208,8 @@ final class GeneratedCodeRunner {
                 ? new ActionResult.Skipped(
                         (String)
                                 Records.get(
-                                        stepResult.getClass().getRecordComponents()[0], stepResult))
+                                        Records.components(stepResult.getClass()).getFirst(),
+                                        stepResult))
                 : transitionResult(stateValues, dependencies);
     }
 

@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Converts model values to instances of the corresponding generated classes.
 final class ValueTranslator {
@@ -26,6 +28,7 @@ final class ValueTranslator {
             ImmutableSet.of(Clock.class, HostId.class, Inbox.class, Packet.class);
 
     private final Target target;
+    private final Map<Class<?>, Class<?>> generatedClasses = new HashMap<>();
     private final IdentityHashMap<Object, Object> translatedRecords = new IdentityHashMap<>();
 
     ValueTranslator(Target target) {
@@ -74,12 +77,16 @@ final class ValueTranslator {
     }
 
     private Class<?> generatedClass(Class<?> type) {
+        return generatedClasses.computeIfAbsent(type, this::loadGeneratedClass);
+    }
+
+    private Class<?> loadGeneratedClass(Class<?> type) {
         if (SUPPORT_TYPES.contains(type) || SupportTypes.ENUMS.contains(type)) {
             return target.requireSupportClass(type.getSimpleName());
         }
         var className = target.types().get(type.getName());
         if (className == null) {
-            throw new IllegalStateException(
+            throw new UntranslatableValueException(
                     "the generated code has no counterpart of the type " + type.getName());
         }
         return target.loadClass(className);
@@ -96,7 +103,7 @@ final class ValueTranslator {
     private static Object requireJdkValue(Object value) {
         var className = value.getClass().getName();
         if (!className.startsWith("java.")) {
-            throw new IllegalStateException(
+            throw new UntranslatableValueException(
                     "cannot convert an instance of "
                             + className
                             + " to a generated type; use records, enums and collections"
