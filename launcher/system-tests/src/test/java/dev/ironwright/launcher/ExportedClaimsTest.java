@@ -401,6 +401,11 @@ class ExportedClaimsTest {
         assertFalse(readme().contains("Below7"), readme());
         var report = project().resolve("CLAIMS.md");
         assertTrue(Files.readString(report).contains("| `Below7` | A long comment."));
+        assertTrue(Files.readString(report).contains("## Coverage of the comparison"));
+
+        var source = MODEL.replace("/// Either", "/// Long.\n".repeat(2000) + "/// Either");
+        var proved = generate(source, "--prove --no-simulation --format json");
+        assertTrue(proved.out().contains("under the assumptions in CLAIMS.md"), proved::toString);
 
         assertEquals(0, generate(MODEL, "--keep --no-simulation").exit());
         assertFalse(Files.exists(report));

@@ -55,6 +55,7 @@ final class GenerationDocument {
     private Optional<Verification> verification = Optional.empty();
     private Optional<ServerTrial> trial = Optional.empty();
     private ClaimEvidence evidence = ClaimEvidence.NONE;
+    private String reportFile = "README.md";
     private List<String> upgradeEffects = List.of();
     private Optional<ComparisonCoverage> coverage = Optional.empty();
     private Optional<GenerationResult.SampledDifference> sampledDifference = Optional.empty();
@@ -191,8 +192,8 @@ final class GenerationDocument {
         return new Sentence(
                 first.coversServers() && tested.isEmpty() ? Severity.GOOD : Severity.CAUTION,
                 "Proved" + ContractsSection.qualifier(tested.size()) + ": ",
-                "%s, under the README's assumptions. This %s%s."
-                        .formatted(result.strip(), coverage, first.qualification()));
+                "%s, under the assumptions in %s. This %s%s."
+                        .formatted(result.strip(), reportFile, coverage, first.qualification()));
     }
 
     GenerationResult unverifiedResult(List<String> shortfalls) {
@@ -205,7 +206,8 @@ final class GenerationDocument {
                         "the claims do not meet --require; nothing was written."));
     }
 
-    void addCoverage(ComparisonCoverage reached, String reportFile) {
+    void addCoverage(ComparisonCoverage reached, String claimsFile) {
+        reportFile = claimsFile;
         coverage = Optional.of(reached);
         reached.addTo(out, reportFile);
     }
@@ -258,7 +260,7 @@ final class GenerationDocument {
             out.addText(
                     Severity.CAUTION,
                     1,
-                    "Not checked: the verdict does not cover these server settings:");
+                    "Not checked: the bounded search did not use these server settings:");
             settingDifferences.forEach(out::addDetail);
         } else {
             addSearchGaps();
