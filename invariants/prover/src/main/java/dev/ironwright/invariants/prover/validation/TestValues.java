@@ -33,7 +33,15 @@ import java.util.Set;
 /// Generates the components of contracts, with a fixed seed. The values come from known ones, from
 /// constructors with arbitrary arguments, and from the methods of an opaque type that return it.
 final class TestValues {
+    /// The range of the generated integers.
+    enum Numbers {
+        ANY,
+        /// Near zero or near an example, so that a loop or a recursion up to one ends soon.
+        SMALL
+    }
+
     private static final int DEPTH = 5;
+    private static final int MAX_SMALL_NUMBER = 12;
     private static final int MAX_SHORT_LENGTH = 3;
     private static final int MAX_LONG_LENGTH = 12;
     private static final List<List<?>> SEEDS =
@@ -51,9 +59,13 @@ final class TestValues {
     /// The parts of an instance's earlier components, which later ones often have to match.
     private final Set<Object> related = new LinkedHashSet<>();
 
+    private final Set<Object> exampleParts = new HashSet<>();
+    private Numbers numbers = Numbers.ANY;
+
     /// Creates a generator that also uses these values and all their parts.
-    TestValues(List<?> values) {
-        collect(List.of(SEEDS, values), known);
+    TestValues(List<?> sampled, Collection<?> examples) {
+        collect(List.of(SEEDS, sampled, examples), known);
+        collect(examples, exampleParts);
     }
 
     private static void collect(@Nullable Object value, Set<Object> parts) {
@@ -73,16 +85,22 @@ final class TestValues {
     }
 
     /// Returns an instance of a contract, or empty if some code rejects the chosen arguments.
-    Optional<Contract> instanceOf(Class<?> type) {
+    Optional<Contract> instanceOf(Class<?> type, Numbers range) {
+        var types = Values.map(Records.components(type), RecordComponent::getGenericType);
+        return arguments(types, range).map(it -> (Contract) Records.construct(type, it.toArray()));
+    }
+
+    /// Returns a value of each type, or empty if some code rejects the chosen parts.
+    Optional<List<Object>> arguments(List<Type> types, Numbers range) {
+        numbers = range;
         related.clear();
         try {
             var arguments = new ArrayList<>();
-            for (var component : Records.components(type)) {
-                arguments.add(generate(component.getGenericType(), DEPTH));
+            for (var type : types) {
+                arguments.add(generate(type, DEPTH));
                 collect(arguments.getLast(), related);
             }
-            return Optional.of(
-                    (Contract) Records.constructor(type).newInstance(arguments.toArray()));
+            return Optional.of(arguments);
         } catch (ReflectiveOperationException | RuntimeException _) {
             return Optional.empty();
         }
@@ -99,6 +117,19 @@ final class TestValues {
     }
 
     private Object generate(Type type, int depth) throws ReflectiveOperationException {
+        var value = generateAny(type, depth);
+        if (numbers == Numbers.ANY || exampleParts.contains(value)) {
+            return value;
+        }
+        return switch (value) {
+            case Integer it -> it % (MAX_SMALL_NUMBER + 1);
+            case Long it when !exampleParts.contains(it - 1) && !exampleParts.contains(it + 1) ->
+                    it % (MAX_SMALL_NUMBER + 1);
+            default -> value;
+        };
+    }
+
+    private Object generateAny(Type type, int depth) throws ReflectiveOperationException {
         var raw = Primitives.wrap(StatePaths.rawClassOf(type));
         if (raw == Optional.class || raw == List.class || raw == Set.class || raw == Map.class) {
             return container(type, raw, depth);
