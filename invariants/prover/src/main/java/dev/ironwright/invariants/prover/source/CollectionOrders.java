@@ -6,6 +6,7 @@ import dev.ironwright.invariants.prover.value.OpaqueTypes;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.KeyValueTable;
 import dev.ironwright.protocols.Protocol;
 
 import java.util.ArrayList;
@@ -49,6 +50,9 @@ public final class CollectionOrders {
     }
 
     private static boolean isCanonical(Class<?> type) {
+        if (type == KeyValueTable.class) {
+            return false; // It returns sorted maps.
+        }
         if (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
             // A class inherits methods, such as `equals`, from abstract ones.
             return CANONICAL_CONTAINERS.stream().anyMatch(type::isAssignableFrom);

@@ -15,8 +15,10 @@ import dev.ironwright.invariants.prover.library.Library;
 import dev.ironwright.invariants.prover.logic.Aggregates;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
+import dev.ironwright.invariants.prover.source.Definitions;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.source.SourceIndex;
+import dev.ironwright.invariants.prover.validation.BoundedComparison.Agreement;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
@@ -49,7 +51,7 @@ import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Tests that every library operation has a consistent value, even where Java throws.
+/// Tests that every library operation has Java's result, and a consistent value where Java throws.
 ///
 /// A contract is assumed for the arguments of a call that does not run. If one were a list of size
 /// 0 with an element, a true contract could be false of it, and anything would follow.
@@ -103,16 +105,21 @@ class LibraryConsistencyTest {
                 Translation.run(
                         () -> {},
                         () -> {
-                            var evaluator = new Evaluator(new SourceIndex(sources, loader), false);
-                            assertAll(
-                                    examples.all().stream()
-                                            .map(it ->
-                                                    () ->
-                                                            assertDoesNotThrow(
-                                                                    () -> check(it, evaluator),
-                                                                    it.code())));
-                            return evaluator;
+                            var index = new SourceIndex(sources, loader);
+                            checkAll(index);
+                            return Translation.unfolding(() -> checkAll(index));
                         }));
+    }
+
+    private static Evaluator checkAll(SourceIndex sources) {
+        var evaluator = new Evaluator(sources, false);
+        var selected =
+                Values.filter(examples.all(), it -> it.needsUnfolding() == Translation.unfolds());
+        assertAll(
+                selected.stream()
+                        .map(it ->
+                                () -> assertDoesNotThrow(() -> check(it, evaluator), it.code())));
+        return evaluator;
     }
 
     private static void check(LibraryExamples.Example example, Evaluator evaluator)
@@ -138,15 +145,22 @@ class LibraryConsistencyTest {
                 type.getDeclaredMethod(example.methodName(), Local.class, Ghost.HostStep.class);
         all.setAccessible(true);
         method.setAccessible(true);
+        Function<String, Term> facts =
+                example.needsUnfolding() ? new Definitions(evaluator, true)::of : _ -> Terms.TRUE;
         var local = examples.loaded().model().within(Map.of(), Optional.empty()).local(0);
         for (var input : (List<?>) all.invoke(null)) {
+            Translation.resetWork();
             var calls = new RealCalls(new Aggregates());
             calls.encoder().encode(type, "inputs", List.of(), input);
             assertFalse(
                     calls.interpretation().satisfies(isInconsistent),
                     () -> "inconsistent for " + input);
+            assertTrue(calls.satisfiesFacts(facts), () -> "a fact is false for " + input);
             try {
-                method.invoke(input, local, null);
+                var result = method.invoke(input, local, null);
+                if (isComparable(value) && !calls.interpretation().satisfies(attempt.failure())) {
+                    assertResult(result, value, input, facts);
+                }
             } catch (InvocationTargetException e) {
                 // A proof assumes that the setup is valid, and passes none to a contract.
                 boolean isSetup = value instanceof Value.Internal;
@@ -155,6 +169,31 @@ class LibraryConsistencyTest {
                         () -> "the translation misses " + e.getCause() + " for " + input);
             }
         }
+    }
+
+    private static boolean isComparable(Value value) {
+        return switch (value) {
+            case Value.Scalar _ -> true;
+            case Value.OptionalValue optional -> isComparable(optional.content());
+            case SymbolicMap _ -> true;
+            case SymbolicCollection all -> all.isSet() || all.isOrdered();
+            default -> false;
+        };
+    }
+
+    private static void assertResult(
+            Object expected, Value value, Object input, Function<String, Term> facts) {
+        var agreement =
+                new BoundedComparison()
+                        .run(real -> {
+                            real.encoder().encode(input.getClass(), "inputs", List.of(), input);
+                            var decoder = new ValueDecoder(real.interpretation());
+                            var actual = Failures.ignored(() -> decoder.decode(value));
+                            return Agreement.of(
+                                    expected.equals(actual) && real.satisfiesFacts(facts));
+                        });
+        assertEquals(
+                Agreement.AGREES, agreement, () -> "Java returns " + expected + " for " + input);
     }
 
     /// Applies the guard of a contract's axioms, which is not defined for outcomes.
@@ -180,10 +219,9 @@ class LibraryConsistencyTest {
                                                     Equality.of(
                                                             map.valueAt(key),
                                                             map.valueAt(
-                                                                    Value.of(
-                                                                            disguised(
-                                                                                    key
-                                                                                            .term())))))));
+                                                                    disguised(
+                                                                            (Value.Scalar)
+                                                                                    key))))));
             case Value.Composite composite ->
                     Terms.or(Values.map(composite.fields(), it -> violationIn(it)));
             case Value.OptionalValue optional ->
@@ -228,6 +266,10 @@ class LibraryConsistencyTest {
     /// Like a contract, a law says nothing where its own evaluation fails.
     private static Term breaks(Supplier<Term> law) {
         return Failures.holdsWithoutFailure(() -> Terms.not(law.get()));
+    }
+
+    private static Value disguised(Value.Scalar key) {
+        return new Value.Scalar(disguised(key.term()), key.type());
     }
 
     /// Returns the same number in a form that the translation does not simplify.

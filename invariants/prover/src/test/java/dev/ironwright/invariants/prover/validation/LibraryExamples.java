@@ -30,13 +30,20 @@ import javax.lang.model.element.Name;
 /// The lines of `library-operations.txt`, compiled as the methods of one model.
 record LibraryExamples(List<Example> all, Loaded loaded) {
     /// A line, with the class that translates it and the name of its method.
-    record Example(String translator, String code, String methodName) {}
+    record Example(String translator, String code, String methodName) {
+        boolean needsUnfolding() {
+            return code.startsWith(UNFOLDING_PREFIX);
+        }
+    }
+
+    private static final String UNFOLDING_PREFIX = "contract: ";
 
     private static final String MODEL =
             """
             import static dev.ironwright.protocols.Values.*;
             import com.google.common.collect.ImmutableList;
             import com.google.common.collect.ImmutableSet;
+            import com.google.common.primitives.Ints;
             import dev.ironwright.protocols.*;
             import java.util.*;
             import java.util.function.*;
@@ -80,6 +87,7 @@ record LibraryExamples(List<Example> all, Loaded loaded) {
                                         new Packets<>(Values.map(xs, x -> new Packet<>(ids.get(x % 2), ids.get(0), new Ping(x))))));
                     return all;
                 }
+                static String text(int i) { return List.of("", "-1", "01", "2147483648", "-").get(i); }
                 METHODS
             }
             """;
@@ -94,7 +102,8 @@ record LibraryExamples(List<Example> all, Loaded loaded) {
                 translator = line.substring(1, line.length() - 1);
             } else if (!line.isEmpty() && !line.startsWith("#")) {
                 var name = "example" + examples.size();
-                var body = line.endsWith(";") ? line : "return " + line + ";";
+                var code = line.replace(UNFOLDING_PREFIX, "");
+                var body = code.endsWith(";") ? code : "return " + code + ";";
                 examples.add(new Example(translator, line, name));
                 methods.append(
                         "Object %s(Local at, Ghost.HostStep step) { %s }\n".formatted(name, body));
