@@ -45,24 +45,44 @@ public final class Permutations {
                                 elements.allMatch(list::contains),
                                 list.allMatch(elements::contains),
                                 inversionsOf(list, compare).isEmpty());
-        Supplier<Term> fits = () -> Equality.isRepresentable(elements);
+        var fits = canBeListed(elements, compare);
         chosen.defineSizes(() ->
                 Terms.implies(
-                        fits.get(),
+                        fits,
                         Terms.and(
                                 Terms.equal(list.size(), elements.size()),
                                 comparison.isPresent() && elements.isOrdered()
                                         ? ranksOf(list, elements, compare)
                                         : Terms.TRUE)));
-        // Validation sorts by exchanging neighbours.
+        chosen.define(
+                Failures.ignored(() -> Terms.implies(fits, fact.get())),
+                recipeOf(
+                        chosen,
+                        plain,
+                        (a, b) -> compare.apply(restore.apply(a), restore.apply(b))));
+        return list;
+    }
+
+    /// The facts also cover code that does not run. A key that throws has no consistent value
+    /// there, so no list would satisfy them.
+    private static Term canBeListed(
+            SymbolicCollection elements, BiFunction<Value, Value, Term> compare) {
+        var keys = elements.map(it -> Value.of(compare.apply(it, it)));
+        return Terms.and(
+                Equality.isRepresentable(elements),
+                Terms.not(Failures.attemptInAnyMode(keys::evaluated).failure()));
+    }
+
+    /// Validation sorts by exchanging neighbours, which is stable like Java's sort.
+    private static Chosen.Recipe recipeOf(
+            Chosen chosen, SymbolicCollection elements, BiFunction<Value, Value, Term> compare) {
         var variable = Term.freshVariable(false);
         var now = chosen.valuesAt(variable).getFirst().elements();
-        var shown = now.map(restore);
         var descents =
                 SymbolicCollection.range(Terms.ONE, now.size())
                         .filter(it ->
                                 isAfter(
-                                        shown,
+                                        now,
                                         Terms.minus(it.term(), Terms.ONE),
                                         it.term(),
                                         compare));
@@ -74,11 +94,8 @@ public final class Permutations {
                             now.replace(earlier, now.elementAt(later))
                                     .replace(later, now.elementAt(earlier)));
                 };
-        chosen.define(
-                Failures.ignored(() -> Terms.implies(fits.get(), fact.get())),
-                new Chosen.Recipe(
-                        List.of(plain), variable, () -> Terms.not(descents.isEmpty()), exchanged));
-        return list;
+        return new Chosen.Recipe(
+                List.of(elements), variable, () -> Terms.not(descents.isEmpty()), exchanged);
     }
 
     private static Term isAfter(
