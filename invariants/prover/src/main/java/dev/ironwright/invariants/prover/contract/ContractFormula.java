@@ -7,6 +7,7 @@ import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.OpaqueTypes;
+import dev.ironwright.invariants.prover.value.Overflows;
 import dev.ironwright.invariants.prover.value.SealedTypes;
 import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
@@ -39,7 +40,8 @@ public record ContractFormula(Evaluator evaluator, Class<?> type) {
 
     /// Returns the formula that may be assumed. It says nothing where the code might throw.
     public Term fact(List<Value> components) {
-        return Terms.not(Failures.holdsWithoutFailure(() -> isFalse(components)));
+        return Overflows.admitted(
+                () -> Terms.not(Failures.holdsWithoutFailure(() -> isFalse(components))));
     }
 
     /// Returns the condition that the contract is false or throws.
@@ -129,7 +131,7 @@ public record ContractFormula(Evaluator evaluator, Class<?> type) {
             case Value.Composite composite ->
                     Terms.and(
                             Terms.and(Values.map(composite.fields(), this::isConstructible)),
-                            passesConstructor(composite));
+                            Overflows.admitted(() -> passesConstructor(composite)));
             case SymbolicCollection elements ->
                     Failures.attempt(() ->
                                     Terms.and(
