@@ -11,7 +11,6 @@ import dev.ironwright.invariants.internal.prove.ProofInference;
 import dev.ironwright.invariants.prover.OpenObligation;
 import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
-import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.validation.SolverCounterexample;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
@@ -221,7 +220,7 @@ public record ProofJson(
                 report.parameters(),
                 report.assumptions(),
                 report.generatedInvariants(),
-                ProofReport.TRUSTED_PARTS,
+                report.trustedParts(),
                 document.inference().map(it -> InferredLemmasJson.of(modelName, it)).orElse(null),
                 failureDetails(modelName, document),
                 Json.mapToList(findings.failures(), it -> OpenObligationJson.of(modelName, it)),

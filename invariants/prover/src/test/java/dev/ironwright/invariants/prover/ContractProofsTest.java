@@ -355,6 +355,7 @@ class ContractProofsTest {
         TestModels.assertProved(report);
         assertEquals(
                 List.of("Wraps"), Values.map(report.findings().contracts(), ContractUse::name));
+        assertTrue(report.trustedParts().getLast().contains("library facts"));
     }
 
     @Test

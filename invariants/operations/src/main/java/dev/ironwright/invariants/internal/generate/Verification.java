@@ -5,7 +5,6 @@ import dev.ironwright.invariants.internal.status.ClaimStatus;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.prover.ContractUse;
-import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.report.ClaimKind;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
@@ -128,10 +127,12 @@ public record Verification(
                             condition.filter(_ -> gap.isEmpty())));
         }
         claims.sort(Comparator.comparing(VerifiedClaim::kind));
-        var trusted =
-                evidence.proofs().isEmpty()
-                        ? ALWAYS_TRUSTED
-                        : Values.concat(ALWAYS_TRUSTED, ProofReport.TRUSTED_PARTS);
+        var trustedByProofs =
+                evidence.proofs().values().stream()
+                        .flatMap(it -> it.report().trustedParts().stream())
+                        .distinct()
+                        .toList();
+        var trusted = Values.concat(ALWAYS_TRUSTED, trustedByProofs);
         return new Verification(
                 List.copyOf(claims),
                 Values.map(theorem, ClaimType::name),

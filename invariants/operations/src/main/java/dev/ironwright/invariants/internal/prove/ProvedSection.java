@@ -148,7 +148,7 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
         }
         out.addHeading("Trusted");
         out.addText(
-                "The proof relies on " + TextFormat.joinWithAnd(ProofReport.TRUSTED_PARTS) + ".");
+                "The proof relies on " + TextFormat.joinWithAnd(proofReport.trustedParts()) + ".");
         var statistics = proofReport.statistics();
         var validatedBounds =
                 statistics.validatedBounds().stream().filter(it -> !it.isEmpty()).toList();
