@@ -237,6 +237,11 @@ interface EvictionLemmas {
             return now.containsKey(evicted)
                     || now.values().stream().allMatch(it -> seqno <= it.seqno());
         }
+
+        static List<?> examples() {
+            return ExampleMachines.withEachTable(
+                    (state, request) -> new EvictionTakesOldest(state, request.client()));
+        }
     }
 
     /// Eviction forgets no request.

@@ -14,6 +14,7 @@ import dev.ironwright.samples.ironrsl.SingleMachine.Step;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,6 +47,26 @@ interface ExampleMachines {
                         .map(client -> new Request(client, FIRST_DISCARDABLE, text))
                         .toList();
         return new Machine(Application.KEY_VALUE, 3, List.of(new RequestBatch(requests)));
+    }
+
+    /// Pairs tables of up to twice their capacity with old and new requests.
+    static <C> List<C> withEachTable(BiFunction<Application.State, Request, C> contract) {
+        var instances = new ArrayList<C>();
+        var clients = HostId.all(Client.class, 4);
+        var app = Application.COUNTER.initialize();
+        var table = new Application.Sessions(app, 2, Map.of());
+        for (var client : clients) {
+            table =
+                    table.withReply(
+                            app,
+                            client,
+                            new Reply(client, FIRST_EVICTABLE + client.index() % 3, "1"));
+            for (var sender : clients) {
+                instances.add(contract.apply(table, new Request(sender, FIRST_EVICTABLE, "")));
+                instances.add(contract.apply(table, new Request(sender, FIRST_DISCARDABLE, "")));
+            }
+        }
+        return List.copyOf(instances);
     }
 
     private static Stream<Step> steps() {
