@@ -3,8 +3,6 @@ package dev.ironwright.launcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,8 +43,7 @@ class FailedCheckReportTest {
         assertTrue(text.contains("Not proved that " + check), text);
         assertTrue(text.contains("Even true ones may be too weak"), text);
 
-        var json =
-                Run.of("prove", file, "--format", "json").json();
+        var json = Run.of("prove", file, "--format", "json").json();
         var open = json.getAsJsonArray("openObligations").get(0).getAsJsonObject();
         assertEquals(check, open.get("failedCheck").getAsString());
         assertEquals("Even.java:9", open.getAsJsonArray("loops").get(0).getAsString());
