@@ -74,6 +74,9 @@ final class RandomLoopSource {
             if (i % 2 == 0) x = (x + HIGH) / 2;
             """;
 
+    /// The updates may cancel out, and such a loop would need no invariant.
+    private static final String GROWTH = "if (i == 6 && x < HIGH) x++;";
+
     private static final String JUMPS =
             """
             if (i == 5) break;
@@ -101,7 +104,7 @@ final class RandomLoopSource {
                 kind == Kind.RECURSIVE_CONTRACT
                         ? "if (n <= 0) return LOW; int i = n; int x = g(%s, key); %s BUG return x; }"
                                 .formatted(pick("n - 1\nn / 2"), pick(UPDATES))
-                        : "int x = LOW; %s %s %s %s BUG } return x; }"
+                        : "int x = LOW; %s %s %s %s GROW BUG } return x; }"
                                 .formatted(
                                         pick(HEADERS), pick(UPDATES), pick(JUMPS), pick(UPDATES));
         var start =
@@ -114,7 +117,7 @@ final class RandomLoopSource {
         var limits =
                 "static final int LOW = %s, HIGH = %s;"
                         .formatted(low, low + random.nextInt(20, 30));
-        template = withMembers(MODEL, limits + start + body);
+        template = withMembers(MODEL, limits + start + body.replace("GROW", GROWTH));
     }
 
     String correct() {
