@@ -71,7 +71,7 @@ class UnfoldingTest {
                 """
                 @Opaque static int stuck(int n) { int i = 0; while (i < n) { assert i <= 777777; if (i != 777777) i++; } return i; }
                 claim WrongEndless(int n) { stuck(n) <= 777777 }
-                @Opaque static int sum(List<Integer> all) { int total = 0; for (int it : all) total = Math.max(total, total + it); return total; }
+                @Opaque static int sum(List<Integer> all) { int total = 0; for (int it : all) total += Math.max(0, it); return total; }
                 record RightInvariant(List<Integer> all) implements Contract {
                     boolean invariant(int total) { return total >= 0; }
                     public boolean holds() { return sum(all) >= 0; }

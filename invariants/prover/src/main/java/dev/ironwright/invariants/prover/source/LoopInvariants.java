@@ -3,12 +3,14 @@ package dev.ironwright.invariants.prover.source;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Primitives;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
 
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.value.Nulls;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.Values;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +78,19 @@ public final class LoopInvariants {
 
     MethodTree declarationOf(ExecutableElement method) {
         return (MethodTree) Objects.requireNonNull(sources.declarationOf(method));
+    }
+
+    /// Returns true if a method names a variable that this body changes, and no unknown one.
+    boolean mayApplyTo(Tree body, Bindings bindings) {
+        if (methods.isEmpty()) {
+            return false;
+        }
+        var changed = Values.map(new Updates(sources).variablesChangedIn(body), Object::toString);
+        var known = new HashSet<>(List.of(SELF, VISITED));
+        bindings.variables().forEach(it -> known.add(it.toString()));
+        return methods.stream()
+                .map(it -> Values.map(it.getParameters(), Object::toString))
+                .anyMatch(it -> known.containsAll(it) && !Collections.disjoint(it, changed));
     }
 
     /// Returns the methods that apply to a loop, which then count as used.
