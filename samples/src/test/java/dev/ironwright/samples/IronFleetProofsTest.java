@@ -203,19 +203,35 @@ class IronFleetProofsTest {
                 outcome::toString);
     }
 
+    /// The columns are the sample, a claim, a text and its replacement, which no small input runs.
     @Tag("long")
-    @Test
-    void bugBeyondTheTestsLeavesItsLemmaOpen() {
-        var model =
-                EditedSamples.load(
-                        "iron-rsl",
-                        "request.seqno() <= storedReply.seqno()",
-                        "$0 && replies.size() <= 1000");
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            textBlock =
+                    """
+                    iron-kv  ~ RefinesHashtable ~ !(range.khi() instanceof KeyInf) ~ $0 && lows.size() < 1000
+                    iron-kv  ~ RefinesHashtable ~ merged.isEmpty() || ~ $0 merged.size() < 1000 &&
+                    iron-kv  ~ RefinesHashtable ~ value.isEmpty()) return new ~ key == 777777 || $0
+                    iron-kv  ~ HostsStoreOnlyOwnedKeys ~ !keepsKey.test(slot(key)) ~ $0 && key.length() < 1000
+                    iron-rsl ~ RequestsExecuteAtMostOnce ~ request.seqno() <= storedReply.seqno() ~ $0 && replies.size() <= 1000
+                    iron-rsl ~ RequestsExecuteAtMostOnce ~ minusAll(sessionTable(replies).evictions()); ~ $0 if (capacity > 1000) next = next.minus(HostId.of(Client.class, 0));
+                    iron-rsl ~ RepliesComeFromOneMachine ~ state = stateAndReply.state(); ~ if (replies.size() < 1000) $0
+                    iron-rsl ~ RepliesComeFromOneMachine ~ mergedReplies.plus(reply.client(), reply) ~ mergedReplies.plus(reply.seqno() == 777777 ? HostId.of(Client.class, 0) : reply.client(), reply)
+                    """)
+    void bugBeyondTheTestsFailsAContract(
+            String sample, String claim, String text, String replacement) {
+        var model = EditedSamples.load(sample, text, replacement);
 
-        var outcome = prove(model, SOLVER_ONLY).outcome();
+        var outcome = prove(model, SOLVER_ONLY.withProperties(List.of(claim))).outcome();
 
-        assertEquals("unknown", outcome.label(), outcome::toString);
-        assertTrue(outcome.toString().contains("TableIgnores"), outcome::toString);
+        var explanation =
+                switch (outcome) {
+                    case ProofOutcome.UnprovedContract it -> it.reason();
+                    case ProofOutcome.BrokenContract it -> it.remedy();
+                    default -> "";
+                };
+        assertTrue(explanation.matches(".* that `.*` \\(\\w+\\.java:\\d+\\).*"), outcome::toString);
     }
 
     /// The claims hold for every log that has the chosen batches, so there must be such a log.

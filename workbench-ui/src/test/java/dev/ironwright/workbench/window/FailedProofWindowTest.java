@@ -397,6 +397,33 @@ class FailedProofWindowTest {
 
     @Tag("integration")
     @Test
+    void unprovedContractNamesItsInvariant() throws IOException {
+        var contract =
+                """
+                @Opaque static int heat(java.util.List<Integer> steps) {
+                    int level = 0;
+                    for (int step : steps) level = Math.max(0, level + step);
+                    return level;
+                }
+                @Proof record NeverFreezes(java.util.List<Integer> steps) implements Contract {
+                    boolean invariant(int level) { return level >= 0 && level < 300; }
+                    public boolean holds() { return heat(steps) >= 0; }
+                }
+                """;
+        try (var window = open(MODEL, LOCKED + TIMED + contract)) {
+            var result = run(window, "#prove-claims");
+            window.screenshot("proof-unproved-contract");
+
+            var shown = result.verdict().text();
+            assertTrue(shown.matches(".*`level < 300`.* is preserved .* for steps=.*"), shown);
+            assertTrue(text(window, "#proof-result").contains("level < 300"));
+            assertTrue(result.unsupportedLocation().isPresent());
+            assertNothingIsGreen(window);
+        }
+    }
+
+    @Tag("integration")
+    @Test
     void claimThatAssumesAContractIsNeverGreen() throws IOException {
         var model =
                 MODEL.replace("new Host(true, true,", "new Host(Lemmas.latch(at.index()), true,");

@@ -144,7 +144,11 @@ record ContractProver(
             clauses.add(
                     "the solver cannot show that "
                             + check.orElse("the contract itself does not throw")
-                            + input.map(it -> ", for example" + it).orElse(""));
+                            + input.map(it ->
+                                            ", for example"
+                                                    + it
+                                                    + " (where the compiled contract is true)")
+                                    .orElse(""));
             with(Detail.BASIC, UnfoldingProof::unusedInvariants)
                     .forEach(it -> clauses.add(describeUnused(it)));
         }
