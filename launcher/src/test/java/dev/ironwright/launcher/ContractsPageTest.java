@@ -45,6 +45,24 @@ class ContractsPageTest {
         return hidden().replace("record Meet", block(1) + "record Meet");
     }
 
+    private static String withRareBug() throws IOException {
+        return withContract().replace("sorted()", "sorted().limit(1000)");
+    }
+
+    private static String requiringProof(String source) {
+        return source.replace("record InsertKeepsIds", "@Proof record InsertKeepsIds");
+    }
+
+    private static String withLoop(String source, String assertion) throws IOException {
+        var body = block(2).replace("int next", assertion + "int next");
+        return source.replaceFirst("return Values.append.*", body);
+    }
+
+    private static String withInvariantMethod() throws IOException {
+        return withLoop(requiringProof(withContract()), "")
+                .replace("implements Contract {", "implements Contract {" + block(4));
+    }
+
     private String run(int exit, String command, String source, String... options)
             throws IOException {
         var file = Files.writeString(folder.resolve("Roster.java"), source);
@@ -63,24 +81,50 @@ class ContractsPageTest {
         assertTrue(run(78, "prove", hidden()).contains("Contract"));
         assertEquals(
                 "Proved, assuming 1 tested contract.",
-                run(0, "prove", withContract()).lines().toList().getLast());
+                run(0, "prove", withRareBug()).lines().toList().getLast());
 
         var lossy = withContract().replace("sorted()", "sorted().limit(3)");
         run(0, "check", lossy);
         assertTrue(run(16, "prove", lossy).contains("Broken contract: InsertKeepsIds is false"));
-        run(0, "prove", lossy.replace("limit(3)", "limit(1000)"), "--expect", STATUS);
-        run(19, "prove", withContract(), "--expect", "proved");
-
-        var supported = withContract().replaceFirst("return Values.append.*", block(2));
+        run(0, "prove", withRareBug(), "--expect", STATUS);
+        run(19, "prove", withRareBug(), "--expect", "proved");
+        run(78, "prove", requiringProof(withRareBug()));
         assertTrue(
-                run(0, "prove", supported, "--expect", "proved")
+                run(0, "prove", withContract(), "--expect", "proved")
                         .contains("Contracts proved from the code"));
+    }
+
+    @Test
+    void tutorialProvesALoop() throws IOException {
+        var required = requiringProof(withContract());
+        var asserted = withLoop(required, block(3));
+
+        run(78, "prove", withLoop(required, ""));
+        assertFalse(run(0, "prove", asserted, "--expect", "proved").contains("in doubt"));
+        run(0, "prove", withLoop(block(0), block(3)), "--expect", "proved");
+
+        var buggy = withInvariantMethod().replace("next != carried", "next != carried && i < 1000");
+        var json =
+                JsonParser.parseString(run(78, "prove", buggy, "--format", "json"))
+                        .getAsJsonObject();
+        var problem = json.getAsJsonObject("unprovedContract").get("problem").getAsString();
+        assertTrue(problem.matches(".*`Values.append.* is preserved by the loop.*"), problem);
+    }
+
+    @Test
+    void tutorialUsesAnInvariantMethodInductionAndALemma() throws IOException {
+        var source = withInvariantMethod().replace("record Meet", block(5) + "record Meet");
+
+        run(0, "prove", source, "--expect", "proved");
+        assertTrue(
+                run(78, "prove", source.replace("byInduction = true", ""))
+                        .contains("LinksConnectAll is not proved"));
     }
 
     @Test
     void jsonSeparatesTheClaimsThatAssumeContracts() throws IOException {
         var json =
-                JsonParser.parseString(run(0, "prove", withContract(), "--format", "json"))
+                JsonParser.parseString(run(0, "prove", withRareBug(), "--format", "json"))
                         .getAsJsonObject();
 
         assertEquals(STATUS, json.get("verdict").getAsString());
@@ -99,10 +143,10 @@ class ContractsPageTest {
     void exportAcceptsTestedContractsOnlyOnRequest() throws IOException {
         var out = folder.resolve("roster");
 
-        run(19, "generate", withContract(), "--out", out.toString(), "--require", "proved");
+        run(19, "generate", withRareBug(), "--out", out.toString(), "--require", "proved");
         assertFalse(Files.exists(out));
         var report =
-                run(0, "generate", withContract(), "--out", out.toString(), "--require", STATUS);
+                run(0, "generate", withRareBug(), "--out", out.toString(), "--require", STATUS);
 
         assertTrue(report.contains("Proved, assuming 1 tested contract: "), report);
         var readme = Files.readString(out.resolve("README.md"));
@@ -115,7 +159,7 @@ class ContractsPageTest {
         var template = block(1).replace("InsertKeepsIds", "C%d");
         var contracts =
                 IntStream.range(0, 16).mapToObj(template::formatted).collect(Collectors.joining());
-        var source = withContract().replace("record Meet", contracts + "record Meet");
+        var source = withRareBug().replace("record Meet", contracts + "record Meet");
 
         var brief = run(0, "prove", source);
 

@@ -11,9 +11,10 @@ import java.util.List;
 /// }
 /// ```
 ///
-/// `prove` tests every contract, and then tries to prove it from the code. A contract that is only
-/// tested is an assumption, which the verdict names. A method `static List<?> examples()` may add
-/// test values, or whole instances of the contract.
+/// `prove` tries to prove every contract from the code, and must succeed for one with [Proof].
+/// Any other is tested instead, and is then an assumption, which the verdict names. A method
+/// `static List<?> examples()` may add test values, or whole instances of the contract. A method
+/// `boolean invariant(…)` states an invariant of the loop whose variables its parameters name.
 public interface Contract {
     /// Returns the precondition, such as the representation invariant of an opaque type.
     default boolean requires() {
