@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 /// Finds generated server code that may list or count the clients. A model's hosts know all
 /// clients, but a server knows none in advance.
 ///
-/// All classes count as server code, except the support classes and the clients' actions.
+/// All classes count as server code, except the support classes, the clients' actions, and the
+/// helpers of the bounds that no generated code calls, such as the conditions of claims.
 public final class ClientReferences {
 
     private static final Set<String> OWN_ROLE_METHODS =
@@ -34,6 +35,7 @@ public final class ClientReferences {
 
     private final Set<String> serverRoleClasses = new HashSet<>();
     private final Set<String> clientRoleClasses = new HashSet<>();
+    private final Set<String> usedMethodNames = new HashSet<>();
     private final Set<String> countBounds;
     private final String boundsClass;
     private final String supportPackage;
@@ -68,13 +70,48 @@ public final class ClientReferences {
                 ClassFile.of(
                         ClassFile.DebugElementsOption.DROP_DEBUG,
                         ClassFile.LineNumbersOption.DROP_LINE_NUMBERS);
-        return new TreeMap<>(compiled.classes())
-                .entrySet().stream()
-                        .map(file -> parser.parse(file.getValue()))
-                        .filter(type ->
-                                type.methods().stream().anyMatch(references::isReferringServerCode))
-                        .map(type -> type.thisClass().asSymbol().displayName())
-                        .findFirst();
+        var types = new TreeMap<>(compiled.classes()).values().stream().map(parser::parse).toList();
+        var methods = types.stream().flatMap(type -> type.methods().stream()).toList();
+        references.findUsedNames(methods);
+        return methods.stream()
+                .filter(references::mayRun)
+                .filter(references::isReferringServerCode)
+                .map(method -> method.parent().orElseThrow().thisClass().asSymbol().displayName())
+                .findFirst();
+    }
+
+    private void findUsedNames(List<MethodModel> methods) {
+        List<String> names;
+        do {
+            names =
+                    methods.stream()
+                            .filter(this::mayRun)
+                            .flatMap(method -> method.code().stream())
+                            .flatMap(CodeModel::elementStream)
+                            .flatMap(ClientReferences::calledNames)
+                            .toList();
+        } while (usedMethodNames.addAll(names));
+    }
+
+    /// Libraries may call a public method, so only other methods of the bounds can be unused.
+    private boolean mayRun(MethodModel method) {
+        var owner = method.parent().orElseThrow().thisClass().asSymbol();
+        var name = method.methodName().stringValue();
+        return !owner.displayName().equals(boundsClass)
+                || method.flags().has(AccessFlag.PUBLIC)
+                || name.startsWith("<")
+                || usedMethodNames.contains(name);
+    }
+
+    private static Stream<String> calledNames(CodeElement element) {
+        return switch (element) {
+            case InvokeInstruction call -> Stream.of(call.name().stringValue());
+            case InvokeDynamicInstruction call ->
+                    call.bootstrapArgs().stream()
+                            .filter(DirectMethodHandleDesc.class::isInstance)
+                            .map(target -> ((DirectMethodHandleDesc) target).methodName());
+            default -> Stream.empty();
+        };
     }
 
     private boolean isReferringServerCode(MethodModel method) {
