@@ -26,6 +26,11 @@ public final class IronKv
                 Goals,
                 Pictures {
 
+    /// A search has one administrator, but proofs cover any number, which servers accept.
+    static int administratorCount(Bounds bounds) {
+        return bounds.clients() > Bounds.MAX_SEARCHED_CLIENTS ? bounds.clients() : 1;
+    }
+
     @Override
     public Setup setup(Bounds bounds) {
         var initialHost = Host.initial(new HostId("host", 0));
@@ -33,7 +38,10 @@ public final class IronKv
                 new Setup()
                         .hosts(Host.class, bounds.hosts(), at -> Outcome.to(initialHost))
                         .hosts(Client.class, bounds.clients(), at -> Outcome.to(Client.INITIAL))
-                        .hosts(Administrator.class, 1, at -> Outcome.to(Administrator.INITIAL))
+                        .hosts(
+                                Administrator.class,
+                                administratorCount(bounds),
+                                at -> Outcome.to(Administrator.INITIAL))
                         .hosts(
                                 Caller.class,
                                 bounds.callers(),
