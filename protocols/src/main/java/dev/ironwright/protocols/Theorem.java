@@ -30,4 +30,8 @@ public @interface Theorem {
     /// Whether a [Now] component takes any value, instead of those of its domain. A proof then
     /// covers the clocks of real servers.
     boolean anyClock() default false;
+
+    /// Whether `generate --require proved` needs only this theorem, instead of all safety claims.
+    /// The other claims must still not fail.
+    boolean sufficesForExport() default false;
 }

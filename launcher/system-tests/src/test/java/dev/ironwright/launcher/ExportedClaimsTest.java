@@ -138,7 +138,7 @@ class ExportedClaimsTest {
                         .exit());
     }
 
-    private static JsonObject claimOf(Run run, String name) {
+    static JsonObject claimOf(Run run, String name) {
         assertTrue(run.json().has("claims"), run::toString);
         return run.json().getAsJsonArray("claims").asList().stream()
                 .map(JsonElement::getAsJsonObject)
@@ -151,11 +151,11 @@ class ExportedClaimsTest {
         return Files.readString(project().resolve("README.md"));
     }
 
-    private static String withMember(String member) {
+    static String withMember(String member) {
         return MODEL.replace("record Open()", member + "\nrecord Open()");
     }
 
-    private static String service() {
+    static String service() {
         return withMember(
                         """
                         record User() {}
@@ -254,7 +254,7 @@ class ExportedClaimsTest {
         assertTrue(claimOf(run, "Valid").get("gap").getAsString().contains("other hosts"));
     }
 
-    private static String claim(String components, String condition) {
+    static String claim(String components, String condition) {
         return "record Other(%s) implements Invariant { public boolean holds() { return %s; } }"
                 .formatted(components, condition);
     }

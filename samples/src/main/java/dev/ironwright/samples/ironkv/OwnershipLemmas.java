@@ -28,6 +28,7 @@ import dev.ironwright.samples.ironkv.OwnershipLemmas.OneNumberInFlight;
 @Theorem(
         set = "lossy=false",
         guesses = false,
+        sufficesForExport = true,
         value = {
             EachKeyClaimedInExactlyOnePlace.class,
             HostsStoreOnlyOwnedKeys.class,

@@ -24,6 +24,7 @@ import java.util.Optional;
 /// @param fixedBounds the bounds that the request or the model's annotations fix
 /// @param requestedClaims the claims that were to be proved, without the lemmas that they name
 /// @param sampledClaims the claims of the theorem that were evaluated in a sampled state
+/// @param sufficesForExport whether the whole theorem is proved, and an export needs no more
 public record ProofFindings(
         Optional<Report> shortCheck,
         List<Failure> failures,
@@ -35,7 +36,8 @@ public record ProofFindings(
         List<ContractUse> contracts,
         Map<String, String> fixedBounds,
         List<String> requestedClaims,
-        List<String> sampledClaims) {
+        List<String> sampledClaims,
+        boolean sufficesForExport) {
 
     /// Why a liveness claim is not proved.
     ///
@@ -114,7 +116,8 @@ public record ProofFindings(
                 List.of(),
                 Map.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                false);
     }
 
     /// Returns the first open liveness claim.

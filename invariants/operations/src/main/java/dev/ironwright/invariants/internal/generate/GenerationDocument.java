@@ -122,6 +122,10 @@ final class GenerationDocument {
                         .filter(it -> !it.isProved())
                         .map(ContractUse::name)
                         .toList());
+        if (claims.exemptClaimCount() > 0) {
+            var others = formatCount(claims.exemptClaimCount(), "safety claim");
+            addNote(Sentence.caution("Not proved: ", others + " outside the model's @Theorem."));
+        }
     }
 
     /// Returns the verdict of the search for the README. It is `holds` only if nothing else is known.

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 ///
 /// @param theorem the proved claims that the model's `@Theorem` names
 /// @param contracts the contracts on which the proofs rest
+/// @param theoremSuffices whether a requirement needs no proof of the other claims
 /// @param failures the known violations and errors, including those at other bounds
 /// @param doubts the other findings that fail every requirement, such as vacuous claims
 /// @param warnings the warnings about the model's source code, claims and proofs
@@ -31,6 +32,7 @@ public record Verification(
         List<VerifiedClaim> claims,
         List<String> theorem,
         List<ContractUse> contracts,
+        boolean theoremSuffices,
         List<String> failures,
         List<String> doubts,
         List<String> warnings,
@@ -137,6 +139,8 @@ public record Verification(
                 List.copyOf(claims),
                 Values.map(theorem, ClaimType::name),
                 List.copyOf(contracts.values()),
+                evidence.proofs().values().stream()
+                        .anyMatch(it -> it.report().findings().sufficesForExport()),
                 evidence.failures(),
                 doubts.doubts(),
                 doubts.warnings(),
@@ -159,6 +163,18 @@ public record Verification(
                 : coverage.gapOf(claim, Optional.ofNullable(evidence.proofs().get(claim.name())));
     }
 
+    private boolean mustBeProved(VerifiedClaim claim) {
+        return claim.isProvable() && (!theoremSuffices || theorem.contains(claim.name));
+    }
+
+    /// Returns the number of safety claims that are neither proved nor required to be.
+    long exemptClaimCount() {
+        return claims.stream()
+                .filter(it ->
+                        it.isProvable() && !mustBeProved(it) && !it.status.verdict().isProved())
+                .count();
+    }
+
     /// Returns the reasons why the requirement is not met.
     List<String> shortfalls(Requirement requirement) {
         if (requirement == Requirement.NONE) {
@@ -170,13 +186,13 @@ public record Verification(
         var applicable = Values.filter(claims, it -> !it.status.equals(ClaimStatus.NOT_APPLICABLE));
         boolean needsProof = requirement.needsProof();
         if (applicable.stream()
-                .noneMatch(it -> it.isProvable() || (!needsProof && it.kind.isLiveness()))) {
+                .noneMatch(it -> mustBeProved(it) || (!needsProof && it.kind.isLiveness()))) {
             return List.of("The model has no %sclaims.".formatted(needsProof ? "safety " : ""));
         }
         var reasons = new ArrayList<String>();
         for (var claim : applicable) {
             var verdict = claim.status.verdict();
-            if (needsProof && claim.isProvable()) {
+            if (needsProof && mustBeProved(claim)) {
                 if (!verdict.isProved()) {
                     reasons.add(claim.name + " is not proved.");
                 } else if (verdict != ClaimVerdict.PROVED && requirement == Requirement.PROVED) {
