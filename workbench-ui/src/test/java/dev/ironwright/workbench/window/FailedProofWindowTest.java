@@ -111,15 +111,20 @@ class FailedProofWindowTest {
                 .formatted(name, premise, conclusion);
     }
 
-    private void writeLemmas(String lemmas) throws IOException {
+    private static void writeLemmas(Path folder, String lemmas) throws IOException {
         Files.writeString(
                 folder.resolve("Lemmas.java"),
                 "import dev.ironwright.protocols.*;\ninterface Lemmas {\n" + lemmas + "}\n");
     }
 
     private OpenWindow open(String model, String lemmas) throws IOException {
+        return open(folder, settingsFolder, model, lemmas);
+    }
+
+    static OpenWindow open(Path folder, Path settingsFolder, String model, String lemmas)
+            throws IOException {
         Files.writeString(folder.resolve("Oven.java"), model);
-        writeLemmas(lemmas);
+        writeLemmas(folder, lemmas);
         var settings = new FileSettings(settingsFolder.resolve("settings"), Assertions::fail);
         var window = new OpenWindow(Theme.LIGHT, 1366, 768, settings);
         window.open(folder.toString());
@@ -135,7 +140,7 @@ class FailedProofWindowTest {
         return ProofWindowTest.awaitResult(window, it -> !earlier.equals(Optional.of(it)));
     }
 
-    private static ClaimVerdict verdict(OpenWindow window, String name) {
+    static ClaimVerdict verdict(OpenWindow window, String name) {
         return window
                 .await(
                         window.model().claims().allRowsProperty(),
@@ -266,7 +271,7 @@ class FailedProofWindowTest {
                     window.model().trace().stepRowsProperty().get().getFirst().title());
 
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            writeLemmas(LOCKED + TIMED + HOT);
+            writeLemmas(folder, LOCKED + TIMED + HOT);
             run(window, "#prove-claims");
             assertEquals(ClaimVerdict.PROVED, verdict(window, "Cools"));
             window.model().store().flush();
@@ -357,7 +362,7 @@ class FailedProofWindowTest {
     @Test
     void proofContinuesAfterASaveAndCountsOnlyForItsOwnVersion() throws IOException {
         var model = Files.writeString(folder.resolve("Oven.java"), MODEL);
-        writeLemmas(LOCKED + TIMED);
+        writeLemmas(folder, LOCKED + TIMED);
         var heldTasks = new ArrayList<Runnable>();
         var holdsNextTask = new AtomicBoolean();
         Executor background =
@@ -393,63 +398,5 @@ class FailedProofWindowTest {
         workbench.source().pollForChanges();
         assertEquals(
                 ClaimVerdict.PROVED, claims.rowsProperty().get().getFirst().status().verdict());
-    }
-
-    @Tag("integration")
-    @Test
-    void unprovedContractNamesItsInvariant() throws IOException {
-        var contract =
-                """
-                @Opaque static int heat(java.util.List<Integer> steps) {
-                    int level = 0;
-                    for (int step : steps) level = Math.max(0, level + step);
-                    return level;
-                }
-                @Proof record NeverFreezes(java.util.List<Integer> steps) implements Contract {
-                    boolean invariant(int level) { return level >= 0 && level < 300; }
-                    public boolean holds() { return heat(steps) >= 0; }
-                }
-                """;
-        try (var window = open(MODEL, LOCKED + TIMED + contract)) {
-            var result = run(window, "#prove-claims");
-            window.screenshot("proof-unproved-contract");
-
-            var shown = result.verdict().text();
-            assertTrue(shown.matches(".*`level < 300`.* is preserved .* for steps=.*"), shown);
-            assertTrue(text(window, "#proof-result").contains("level < 300"));
-            assertTrue(result.unsupportedLocation().isPresent());
-            assertNothingIsGreen(window);
-        }
-    }
-
-    @Tag("integration")
-    @Test
-    void claimThatAssumesAContractIsNeverGreen() throws IOException {
-        var model =
-                MODEL.replace("new Host(true, true,", "new Host(Lemmas.latch(at.index()), true,");
-        var contract =
-                """
-                @Opaque static boolean latch(int oven) { return (oven | 1) != 0; }
-                /// Every door latches.
-                record Latches(int oven) implements Contract { public boolean holds() { return latch(oven); } }
-                """;
-        try (var window = open(model, LOCKED + TIMED + contract)) {
-            var result = run(window, "#prove-claims");
-            Fx.run(() -> window.model().claims().selectedClaimProperty().set(Optional.of("Safe")));
-            Fx.awaitPulses(2);
-            window.screenshot("proof-assuming-contracts");
-
-            assertEquals("Proved, assuming 1 tested contract: ", result.verdict().openingWords());
-            assertEquals(ClaimVerdict.PROVED_ASSUMING_CONTRACTS, verdict(window, "Safe"));
-            var details = text(window, "#claim-details");
-            assertEquals(
-                    "Proved: Safe, assuming the tested contract Latches",
-                    window.text(".banner-headline"));
-            assertTrue(text(window, ".claims-table").contains("only tested"));
-            assertFalse((details + text(window, "#proof-result")).contains("Proved"));
-            assertTrue(details.contains("the prover does not support"), details);
-            assertTrue(details.contains("Assumes Latches: Every door latches."), details);
-            assertNothingIsGreen(window);
-        }
     }
 }
