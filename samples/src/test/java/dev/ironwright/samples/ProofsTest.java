@@ -65,13 +65,13 @@ class ProofsTest {
     }
 
     /// The solver must reject the bug by itself, so the search for a counterexample is off.
-    static void assertSolverRejects(Loaded model) {
+    static void assertSolverRejects(Loaded model, String... claims) {
         var report =
                 prove(
                         model,
                         ProofRequest.DEFAULT
                                 .withCounterexampleSearch(false)
-                                .withoutConditionalClaims());
+                                .withProperties(List.of(claims)));
         var outcome = assertInstanceOf(ProofOutcome.Undecided.class, report.outcome());
         assertEquals(ProofOutcome.Undecided.Cause.SOLVER, outcome.cause());
     }

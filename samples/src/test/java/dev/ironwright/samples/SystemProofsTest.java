@@ -78,6 +78,15 @@ class SystemProofsTest {
     @ParameterizedTest
     @MethodSource("seededBugs")
     void seededBugIsNotProved(String bug) {
-        ProofsTest.assertSolverRejects(Loader.load(bug));
+        if (bug.startsWith("iron-rsl:")) {
+            // These claims use no contract, so one of their own obligations must fail.
+            ProofsTest.assertSolverRejects(
+                    Loader.load(bug),
+                    "Agreement",
+                    "DecidedOperationWasChosen",
+                    "AppStatesMatchStateMachine");
+        } else {
+            ProofsTest.assertSolverRejects(Loader.load(bug));
+        }
     }
 }
