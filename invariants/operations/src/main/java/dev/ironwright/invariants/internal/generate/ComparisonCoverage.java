@@ -134,7 +134,7 @@ public record ComparisonCoverage(
         return unreachedLines.isEmpty()
                 ? "The comparisons reached all %s branches of the protocol's code"
                         .formatted(formatCount(branches))
-                : "No comparison reached %s of the %s branches of the protocol's code"
+                : "The comparisons missed %s of the %s branches of the generated protocol code"
                         .formatted(formatCount(unreachedBranches()), formatCount(branches));
     }
 

@@ -4,6 +4,7 @@ import com.google.common.collect.Multimaps;
 
 import dev.ironwright.invariants.internal.prove.ContractsSection;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.prover.ContractUse;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.GeneratedFile;
 import dev.ironwright.protocols.generator.GeneratedProject;
@@ -150,9 +151,10 @@ final class VerificationReadme {
             blocks.add(list(explanations(verification.claims())));
         }
         if (!verification.contracts().isEmpty()) {
+            boolean areProved = verification.contracts().stream().allMatch(ContractUse::isProved);
             blocks.add(
-                    "**Contracts.** The proofs know opaque code only by these contracts. "
-                            + ContractsSection.RISK);
+                    "**Contracts.** The proofs know opaque code only by these contracts."
+                            + (areProved ? "" : " " + ContractsSection.RISK));
             blocks.add(
                     list(
                             Values.map(
