@@ -149,6 +149,10 @@ record ContractProver(
                                                     + it
                                                     + " (where the compiled contract is true)")
                                     .orElse(""));
+            // The name of any other check already says where to look.
+            if (check.filter(it -> it.endsWith(") holds")).isPresent()) {
+                clauses.addAll(with(Detail.BASIC, UnfoldingProof::hints));
+            }
             with(Detail.BASIC, UnfoldingProof::unusedInvariants)
                     .forEach(it -> clauses.add(describeUnused(it)));
         }

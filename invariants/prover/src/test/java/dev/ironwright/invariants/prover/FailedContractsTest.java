@@ -113,6 +113,50 @@ class FailedContractsTest {
     }
 
     @Test
+    void lemmaOfAContractStaysVisibleToClaims() {
+        TestModels.assertProved(
+                prove(
+                        """
+                        @Opaque static int one(int n) { return 1; }
+                        claim One(int n) { one(n) == 1 }
+                        @Proof(contracts = One.class) claim Positive(int n) { one(n) > 0 }
+                        record Uses(State s) implements Invariant { public boolean holds() { return one(s.n) == 1; } }
+                        """));
+    }
+
+    @Test
+    void recursionUpToAnArgumentSuggestsInduction() {
+        var members =
+                """
+                @Opaque static int twice(int n) { return n <= 0 ? 0 : twice(n - 1) + 2; }
+                claim Grows(int n) { twice(n) >= n }
+                """;
+
+        var outcome = prove(members).outcome();
+
+        assertTrue(
+                outcome instanceof ProofOutcome.BrokenContract it
+                        && it.problem().contains("StackOverflowError")
+                        && it.remedy().contains("byInduction"),
+                outcome::toString);
+        assertUnproved("byInduction", members.replace("claim", "@Proof claim"));
+    }
+
+    @Test
+    void loopUpToAnArgumentIsTestedAndSuggestsAnInvariant() {
+        var report =
+                prove(
+                        """
+                        @Opaque static int spin(int n) { int x = 0; for (int i = 0; i < n; i++) x = 1 - x; return x; }
+                        claim IsBit(int n) { spin(n) <= 1 }
+                        record Uses(State s) implements Invariant { public boolean holds() { return spin(s.n) <= 1; } }
+                        """);
+
+        var reason = report.testedContractsOf("Uses").getFirst().whyNotProved().orElseThrow();
+        assertTrue(reason.contains("the loop at M.java:3 only by its invariants"), reason);
+    }
+
+    @Test
     void twoContractsCannotProveEachOther() {
         var members =
                 """

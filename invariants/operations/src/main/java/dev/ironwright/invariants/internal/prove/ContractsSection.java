@@ -40,8 +40,7 @@ public record ContractsSection(List<ContractUse> contracts, Sources sources) {
     static String describe(ProofOutcome.UnprovedContract outcome) {
         return "the contract %s is not proved, because %s."
                         .formatted(outcome.contract().getSimpleName(), outcome.reason())
-                + " Look for a rare bug. If there is none, the proof may need another loop"
-                + " invariant, a lemma or induction.";
+                + " Look for a rare bug, or else add an invariant or a lemma.";
     }
 
     void addTo(DocumentBuilder out, boolean isBrief) {

@@ -15,7 +15,7 @@ record UndecidedSection(ProofReport proofReport, ProofOutcome.Undecided undecide
 
     void addTo(DocumentBuilder out, boolean isBrief) {
         out.addItems(
-                "Contracts that passed their tests",
+                "Contracts that are proved or tested",
                 Values.map(proofReport.findings().contracts(), ContractUse::name));
 
         if (!undecided.searchedInstances().isEmpty()) {
