@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.prover.source;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multimap;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Primitives;
 import com.sun.source.tree.MethodTree;
@@ -48,6 +50,7 @@ public final class LoopInvariants {
     private final Value.Composite contract;
     private final List<ExecutableElement> methods;
     private final Set<ExecutableElement> used = new HashSet<>();
+    private final Multimap<ExecutableElement, Tree> nestedCode = LinkedHashMultimap.create();
 
     LoopInvariants(Evaluator evaluator, Value.Composite contract) {
         this.evaluator = evaluator;
@@ -80,7 +83,8 @@ public final class LoopInvariants {
         return (MethodTree) Objects.requireNonNull(sources.declarationOf(method));
     }
 
-    /// Returns true if a method names a variable that this body changes, and no unknown one.
+    /// Returns true if a method names a variable that this body changes, and no unknown one, unless
+    /// it already describes an enclosing loop.
     boolean mayApplyTo(Tree body, Bindings bindings) {
         if (methods.isEmpty()) {
             return false;
@@ -88,9 +92,17 @@ public final class LoopInvariants {
         var changed = Values.map(new Updates(sources).variablesChangedIn(body), Object::toString);
         var known = new HashSet<>(List.of(SELF, VISITED));
         bindings.variables().forEach(it -> known.add(it.toString()));
-        return methods.stream()
-                .map(it -> Values.map(it.getParameters(), Object::toString))
-                .anyMatch(it -> known.containsAll(it) && !Collections.disjoint(it, changed));
+        boolean mayApply = false;
+        for (var method : methods) {
+            var names = Values.map(method.getParameters(), Object::toString);
+            if (known.containsAll(names)
+                    && !Collections.disjoint(names, changed)
+                    && !nestedCode.containsEntry(method, body)) {
+                nestedCode.putAll(method, Values.tail(SourceIndex.subtreesOf(body)));
+                mayApply = true;
+            }
+        }
+        return mayApply;
     }
 
     /// Returns the methods that apply to a loop, which then count as used.
