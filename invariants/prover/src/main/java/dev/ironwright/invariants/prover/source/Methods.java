@@ -2,7 +2,6 @@ package dev.ironwright.invariants.prover.source;
 
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimap;
-import com.sun.source.tree.Tree;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -111,7 +110,8 @@ public final class Methods {
 
     private List<Element> usedBy(Element code) {
         var used = new ArrayList<Element>();
-        if (sources.declarationOf(code) instanceof Tree declaration) {
+        var declaration = sources.declarationOf(code);
+        if (declaration != null) {
             SourceIndex.subtreesOf(declaration).stream()
                     .skip(1)
                     .forEach(it -> sources.findElement(it).ifPresent(used::add));
