@@ -31,7 +31,7 @@ class ServerCodeReachTest {
                     iron-rsl:server-settings ~ return new Reply(retry.client(), retry.seqno(), text); ~ text.startsWith("2")
                     iron-rsl:full-tables     ~ return new Answered(this, new Reply(client, ~ true
                     iron-rsl:full-tables     ~ return quota.allows(values, ~ !quota.allows(values, ((KeyValue) stateAndResponse.state()).values())
-                    iron-rsl:full-tables     ~ if (storedReply == null) next = ~ !sessionTable(next).evictions().isEmpty()
+                    iron-rsl:full-tables     ~ if (storedReply == null) next = ~ !sessionTable(next.replies()).evictions().isEmpty()
                     iron-kv:full-store       ~ var sender = rejection.isPresent() ~ rejection.isPresent()
                     iron-kv:string-keys      ~ var map = self.delegationMap().withOwner(delegate ~ !delegate.table().strings().isEmpty()
                     iron-kv:large-replies    ~ return total <= MAX_TOTAL_CHARS; ~ total > MAX_TOTAL_CHARS
