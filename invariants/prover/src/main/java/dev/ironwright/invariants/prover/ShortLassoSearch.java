@@ -18,7 +18,9 @@ record ShortLassoSearch(ModelSizes sizes, TimeBudget budget, Consumer<String> pr
 
     /// Returns empty if the bounds disable the claim, or the time is up.
     Optional<LivenessReport> run(ClaimType claim, ModelSizes.SizedInstance size, long maxStates) {
-        if (!size.instance().model().claims().contains(claim) || budget.isExhausted()) {
+        if (!size.instance().model().claims().contains(claim)
+                || size.hasManyClocks()
+                || budget.isExhausted()) {
             return Optional.empty();
         }
         progressListener.accept("searching for a lasso with " + size.description());

@@ -16,7 +16,9 @@ public final class Links {
         var helper =
                 call.name().equals("by")
                         ? action(call.argument(0).payloadAs(Class.class), host)
-                        : delivery(call.argument(0));
+                        : call.name().equals("within")
+                                ? time(call.argument(0), host)
+                                : delivery(call.argument(0));
         return Value.composite(Link.class, Value.Marker.TEXT, receiver.field(1), helper);
     }
 
@@ -26,6 +28,10 @@ public final class Links {
                 Link.Helper.Act.class,
                 Value.constant(type.getName()),
                 new Value.OptionalValue(Terms.truth(host != Value.Marker.UNDEFINED), host));
+    }
+
+    public static Value time(Value ticks, Value host) {
+        return Value.composite(Link.Helper.Pass.class, ticks, host);
     }
 
     public static Value delivery(Value packet) {

@@ -12,15 +12,18 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.invariants.prover.system.SymbolicStep;
+import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Link;
 import dev.ironwright.protocols.Values;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -36,11 +39,7 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
         var state = queries.state();
         var links = claim.links(state);
         var link = links.elementAt(POSITION);
-        var isCurrent =
-                and(
-                        Terms.below(POSITION, links.size()),
-                        link.field(1).condition(),
-                        not(hasReached(NEXT, state)));
+        var isCurrent = isCurrent(state);
         if (queries.refutes("no link is ever pending", Effort.QUICK, () -> isCurrent)) {
             return LivenessResult.Proved.vacuous(
                     claim, "no link is ever true while `reached()` is false");
@@ -82,7 +81,11 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
         return new LivenessResult.Proved(
                 claim,
                 Values.prepend(rule, exampleLinks),
-                used.stream().map(FairStep::fairness).distinct().toList(),
+                Values.concat(
+                        used.stream().map(FairStep::fairness).distinct().toList(),
+                        isTimed(link, (_, _) -> Terms.TRUE).isFalse()
+                                ? List.of()
+                                : List.of("fair clocks")),
                 isEntered
                         ? List.of()
                         : List.of(
@@ -128,8 +131,56 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
         }
         violations.put(
                 "a helpful step is unfair or disabled",
-                not(or(Values.map(helpers, it -> isHelpEnabled(link, it)))));
+                and(
+                        not(or(Values.map(helpers, it -> isHelpEnabled(link, it)))),
+                        not(isTimed(link, (_, host) -> fairness.keepsTicking(host)))));
+        // A packet of the tuple was in flight at the start, and only this network keeps it.
+        var wasSent =
+                queries.system().layout().network().consumes()
+                        ? Terms.TRUE
+                        : queries.claim().arePacketsInFlight(state);
+        violations.put("a timed link is late", and(wasSent, isTimed(link, this::mayBeLate)));
         return violations;
+    }
+
+    private Term isCurrent(SymbolicState state) {
+        var links = queries.claim().links(state);
+        return and(
+                Terms.below(POSITION, links.size()),
+                links.elementAt(POSITION).field(1).condition(),
+                not(hasReached(NEXT, state)));
+    }
+
+    private static Term isTimed(Value link, BiFunction<Term, Value, Term> condition) {
+        return Choices.alternativesOf(link.field(2))
+                .anyMatch(it ->
+                        it instanceof Value.Composite helper
+                                        && helper.type() == Link.Helper.Pass.class
+                                ? condition.apply(helper.field(0).term(), helper.field(1))
+                                : Terms.FALSE);
+    }
+
+    /// As in the checker, the tick that leaves a link counts. A rank states the ticks that are left.
+    /// Without one, the link's condition must limit the clock, whatever the rest of the state is.
+    private Term mayBeLate(Term limit, Value host) {
+        var system = queries.system();
+        var claim = queries.claim();
+        var now = system.tickOf(queries.state(), host);
+        var ranks = Values.filter(claim.rankMethods(), it -> it.getParameterCount() == 0);
+        if (ranks.isEmpty()) {
+            var later = system.arbitraryState("later!", Map.of());
+            return and(
+                    isCurrent(later), atMost(Terms.plus(now, limit), system.tickOf(later, host)));
+        }
+        Function<SymbolicState, Term> end =
+                at -> Terms.plus(system.tickOf(at, host), claim.rank(at, ranks.getFirst()));
+        var due = end.apply(queries.state());
+        Function<SymbolicStep, Term> postpones =
+                step -> and(isCurrent(step.after()), Terms.less(due, end.apply(step.after())));
+        return or(
+                atMost(due, now),
+                Terms.less(Terms.plus(now, limit), due),
+                or(Values.map(system.stepNames(), it -> queries.anyStep(it, postpones))));
     }
 
     /// A weakly fair step must be enabled throughout its link, so not even a passing fault may stop it.

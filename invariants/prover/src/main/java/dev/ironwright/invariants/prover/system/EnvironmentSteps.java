@@ -4,7 +4,9 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.prover.logic.Term;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Failures;
+import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.SymbolicClocks;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicFaults.RoleCrashes;
 import dev.ironwright.invariants.prover.value.Value;
@@ -16,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// The steps of the environment: packet loss, packet duplication and crashes.
+/// The steps of the environment: packet loss, packet duplication, crashes and clock ticks.
 ///
 /// A crashed host restarts at once, and a partition is only a reason to lose packets. Being down
 /// or cut off merely disables steps, so ignoring it adds executions. Restarts and changes of
-/// partitions are stuttering steps, because no translated claim reads the `Environment`.
+/// partitions are stuttering steps, because a translated claim reads only the clocks of the
+/// `Environment`.
 public final class EnvironmentSteps {
+    public static final String TICK = "(clock tick)";
     public static final String PACKET_LOSS = "(packet loss)";
     public static final String PACKET_DUPLICATION = "(packet duplication)";
 
@@ -43,6 +47,7 @@ public final class EnvironmentSteps {
             case Step.Drop _ -> PACKET_LOSS;
             case Step.Duplicate _ -> PACKET_DUPLICATION;
             case Step.Crash(var host) -> crashStepName(host.role());
+            case Step.Tick _ -> TICK;
             case Step.Environmental _ -> STUTTERING;
         };
     }
@@ -110,7 +115,33 @@ public final class EnvironmentSteps {
                                         .orElseThrow());
             }
         }
+        if (system.layout().clocks().isPresent()) {
+            stepsByName.put(TICK, state -> tickSuccessors(system.layout(), state));
+        }
         return stepsByName;
+    }
+
+    private static SymbolicCollection tickSuccessors(Layout layout, SymbolicState state) {
+        var clocks = state.clocks();
+        var last = layout.clocks().orElseThrow().lastTick();
+        var successors = SymbolicCollection.EMPTY;
+        for (var role : layout.roles()) {
+            var ticking =
+                    role.hosts()
+                            .filter(host -> {
+                                var next = Terms.plus(clocks.of(role, host), Terms.ONE);
+                                return Terms.and(
+                                        Terms.or(
+                                                SymbolicClocks.IS_ENDLESS,
+                                                Terms.atMost(next, last)),
+                                        clocks.allow(layout, next));
+                            });
+            successors =
+                    successors.concat(
+                            ticking.map(
+                                    it -> state.withClocks(clocks.afterTick(role, it)).asValue()));
+        }
+        return successors;
     }
 
     private static SymbolicCollection packetsIf(

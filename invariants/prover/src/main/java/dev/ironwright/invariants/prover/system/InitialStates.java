@@ -8,6 +8,7 @@ import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.StatePaths;
+import dev.ironwright.invariants.prover.value.SymbolicClocks;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
@@ -88,7 +89,8 @@ record InitialStates(Layout layout, MessageClasses messageClasses) {
                         (role, index) -> moveOf(role, index, choices).field(0),
                         Marker.UNDEFINED,
                         layout.initialGhost().orElse(Marker.UNDEFINED),
-                        network);
+                        network,
+                        SymbolicClocks.ZERO);
         return layout.initialShared()
                 .orElseGet(() -> SymbolicCollection.of(Marker.UNDEFINED))
                 .anyMatch(shared -> condition.apply(state.withShared(shared)));

@@ -9,9 +9,11 @@ import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.Subsets;
+import dev.ironwright.invariants.prover.value.SymbolicClocks;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.Values;
@@ -66,7 +68,8 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
     }
 
     /// Returns the instances of an action, whose shared component, if any, holds `sharedValue`.
-    SymbolicCollection actionsOf(ActionType type, Value sharedValue) {
+    /// Its `Clock` components read `tick`.
+    SymbolicCollection actionsOf(ActionType type, Value sharedValue, Term tick) {
         // The checker sets the shared component by copying the action.
         if (type.hasSharedComponent() && evaluator.sources().mayChangeWhenCopied(type.record())) {
             throw new UnsupportedConstructException(
@@ -79,7 +82,10 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
                     type.parameters().stream()
                             .filter(parameter -> parameter.name().equals(component.getName()))
                             .findFirst()
-                            .map(parameter -> subsetsOf(parameter).orElseGet(() -> of(parameter)))
+                            .map(parameter ->
+                                    parameter.type() == Clock.class
+                                            ? readingsOf(type, parameter, tick)
+                                            : subsetsOf(parameter).orElseGet(() -> of(parameter)))
                             .map(domain ->
                                     component.isAnnotationPresent(Now.class)
                                             ? readingsOf(domain, component.getName())
@@ -87,6 +93,17 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
                             .orElseGet(() -> SymbolicCollection.of(sharedValue)));
         }
         return instancesOf(type.record(), componentDomains);
+    }
+
+    /// The checker selects the instances whose accessor returns the host's reading.
+    private SymbolicCollection readingsOf(ActionType type, Parameter parameter, Term tick) {
+        if (domainMethod(parameter.domainNames()).isPresent()
+                || evaluator.sources().mayChangeWhenCopied(type.record())) {
+            throw new UnsupportedConstructException(
+                    "a Clock with a domain, a constructor or an accessor",
+                    "Test the reading in step.");
+        }
+        return SymbolicCollection.of(SymbolicClocks.reading(tick));
     }
 
     /// Adds unknown numbers to the domain of a clock. They are 0 in sampled states.

@@ -7,6 +7,7 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.source.Evaluator;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
+import dev.ironwright.invariants.prover.value.SymbolicClocks;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Values;
@@ -63,6 +64,10 @@ public record SymbolicModel(
                             layout.roles()
                                     .forEach(role ->
                                             assumptions.add(Terms.atMost(Terms.ZERO, role.size())));
+                            // The constructor of Faults rejects a negative skew.
+                            layout.clocks()
+                                    .flatMap(SymbolicClocks.Limits::maxSkew)
+                                    .ifPresent(it -> assumptions.add(Terms.atMost(Terms.ZERO, it)));
                             var checks =
                                     Values.concat(
                                             describeChecks(

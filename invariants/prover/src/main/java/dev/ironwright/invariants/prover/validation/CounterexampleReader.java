@@ -16,6 +16,8 @@ import dev.ironwright.invariants.prover.system.SymbolicModel;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
@@ -26,6 +28,7 @@ import dev.ironwright.protocols.model.MistakeException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,7 @@ public record CounterexampleReader(
         List<SymbolicClaim> claims,
         Set<Property> premises) {
     private static final int MAX_HOSTS = 64;
+    private static final int MAX_TICK = 1000;
 
     /// Returns the instance with the bounds of a model, unless it is invalid or too large.
     public Optional<ModelSizes.SizedInstance> sizeOf(Interpretation solution) {
@@ -72,7 +76,8 @@ public record CounterexampleReader(
             String stepName,
             Optional<String> claimName) {
         try {
-            var sampler = new StateSampler(withOnlyAction(size.instance(), stepName), 0, 0);
+            var sampler =
+                    new StateSampler(withOnlyAction(instanceOf(size, solution), stepName), 0, 0);
             var start = new Trace(sampler.normalize(stateOf(solution)), List.of());
             var falseClaims =
                     Values.filter(
@@ -114,7 +119,7 @@ public record CounterexampleReader(
         return sizeOf(solution)
                 .flatMap(size -> {
                     try {
-                        var sampler = new StateSampler(size.instance(), 0, 0);
+                        var sampler = new StateSampler(instanceOf(size, solution), 0, 0);
                         var start = sampler.normalize(stateOf(solution));
                         var down =
                                 Values.filter(
@@ -226,7 +231,41 @@ public record CounterexampleReader(
                         value == Value.Marker.UNDEFINED
                                 ? Optional.empty()
                                 : Optional.of(decoder.decode(value));
+        var noFaults = new Environment.Budget(Map.of(), 0, 0, 0);
         return new GlobalState(
-                hosts, packets, variables.apply(state.shared()), variables.apply(state.ghost()));
+                hosts,
+                packets,
+                variables.apply(state.shared()),
+                variables.apply(state.ghost()),
+                Optional.of(new Environment(noFaults, Set.of(), Set.of(), clocksOf(solution))));
+    }
+
+    private Map<HostId, Clock> clocksOf(Interpretation solution) {
+        var layout = model.system().layout();
+        var clocks = new LinkedHashMap<HostId, Clock>();
+        for (var role : Values.filter(layout.roles(), _ -> layout.clocks().isPresent())) {
+            for (int i = 0; i < solution.evaluate(role.size()); i++) {
+                long tick = solution.evaluate(state.clocks().ticks().apply(role, Term.number(i)));
+                if (tick < 0 || tick > MAX_TICK) {
+                    throw new IllegalArgumentException("the tick is out of range: " + tick);
+                }
+                clocks.put(HostId.of(role.stateClass(), i), new Clock((int) tick));
+            }
+        }
+        return clocks;
+    }
+
+    /// A counterexample may lie beyond the last tick.
+    private Instance instanceOf(ModelSizes.SizedInstance size, Interpretation solution) {
+        boolean limitsSkew =
+                model.system().layout().clocks().flatMap(it -> it.maxSkew()).isPresent();
+        return clocksOf(solution).values().stream()
+                .map(Clock::tick)
+                .max(Integer::compare)
+                .map(it ->
+                        limitsSkew
+                                ? size.instance().withClocksTo(it + 1)
+                                : size.instance().withClocks(it + 1, it + 1))
+                .orElse(size.instance());
     }
 }

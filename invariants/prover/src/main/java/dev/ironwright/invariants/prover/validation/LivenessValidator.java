@@ -22,7 +22,6 @@ import dev.ironwright.invariants.prover.validation.StateSampler.Transition;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Translation;
-import dev.ironwright.invariants.prover.value.UnsupportedConstructException;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.AlwaysEventually;
 import dev.ironwright.protocols.Assumed;
@@ -293,8 +292,12 @@ public final class LivenessValidator {
                                             "delivery of " + packet,
                                             Links.delivery(
                                                     constants.of("helper", Optional.of(packet))));
-                            case Link.Helper.Pass _ ->
-                                    throw new UnsupportedConstructException("a timed link");
+                            case Link.Helper.Pass(var ticks, var host) ->
+                                    Map.entry(
+                                            "time, within %d ticks of %s".formatted(ticks, host),
+                                            Links.time(
+                                                    Value.constant(ticks),
+                                                    constants.of("helper", Optional.of(host))));
                         };
                 require(
                         claim,

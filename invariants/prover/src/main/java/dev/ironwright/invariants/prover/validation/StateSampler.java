@@ -19,6 +19,7 @@ import dev.ironwright.protocols.Assumption;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Capacity;
 import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Faults;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.Outcome;
@@ -190,7 +191,20 @@ final class StateSampler {
                 state.network(),
                 state.shared(),
                 state.ghost(),
-                initialStates.getFirst().environment());
+                calmEnvironmentOf(state));
+    }
+
+    /// Returns the initial environment, with the clocks of a state.
+    private Optional<Environment> calmEnvironmentOf(GlobalState state) {
+        return initialStates
+                .getFirst()
+                .environment()
+                .map(it ->
+                        new Environment(
+                                it.left(),
+                                it.down(),
+                                it.groups(),
+                                state.environment().orElse(it).clocks()));
     }
 
     /// Completes a state with the parts that the translation omits, and sorts its packets.
@@ -207,7 +221,7 @@ final class StateSampler {
                 state.network(),
                 state.shared().or(initial::shared),
                 state.ghost().or(initial::ghost),
-                initial.environment());
+                calmEnvironmentOf(state));
     }
 
     private Instance withClaims(List<ClaimType> claims) {
