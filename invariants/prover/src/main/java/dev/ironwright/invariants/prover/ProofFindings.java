@@ -3,6 +3,7 @@ package dev.ironwright.invariants.prover;
 import dev.ironwright.explorer.Report;
 import dev.ironwright.invariants.prover.liveness.LivenessResult;
 import dev.ironwright.invariants.prover.solver.Answer;
+import dev.ironwright.invariants.prover.system.AssumedSkew;
 import dev.ironwright.invariants.prover.validation.CounterexampleReader;
 import dev.ironwright.invariants.prover.validation.SolverCounterexample;
 import dev.ironwright.protocols.model.ClaimType;
@@ -25,6 +26,7 @@ import java.util.Optional;
 /// @param requestedClaims the claims that were to be proved, without the lemmas that they name
 /// @param sampledClaims the claims of the theorem that were evaluated in a sampled state
 /// @param sufficesForExport whether the whole theorem is proved, and an export needs no more
+/// @param skew the limit on the difference between clocks, if the proof assumes one
 public record ProofFindings(
         Optional<Report> shortCheck,
         List<Failure> failures,
@@ -37,7 +39,8 @@ public record ProofFindings(
         Map<String, String> fixedBounds,
         List<String> requestedClaims,
         List<String> sampledClaims,
-        boolean sufficesForExport) {
+        boolean sufficesForExport,
+        Optional<AssumedSkew> skew) {
 
     /// Why a liveness claim is not proved.
     ///
@@ -117,7 +120,8 @@ public record ProofFindings(
                 Map.of(),
                 List.of(),
                 List.of(),
-                false);
+                false,
+                Optional.empty());
     }
 
     /// Returns the first open liveness claim.

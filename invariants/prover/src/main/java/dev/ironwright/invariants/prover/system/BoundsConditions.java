@@ -13,6 +13,7 @@ import dev.ironwright.protocols.model.BoundsType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Writes the condition that a model's code imposes on its bounds, in Java's notation.
 record BoundsConditions(BoundsType type) {
@@ -53,6 +54,11 @@ record BoundsConditions(BoundsType type) {
             texts.add(summary);
         }
         return texts;
+    }
+
+    /// Returns the text of an expression over the bounds, unless it has no short one.
+    Optional<String> describeNumber(Term number) {
+        return Optional.of(text(number, OR)).filter(it -> !it.contains(UNPRINTABLE));
     }
 
     /// Returns the text of a term, in parentheses if it binds less tightly than its context.

@@ -1,0 +1,26 @@
+package dev.ironwright.invariants.prover.system;
+
+import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.value.SymbolicClocks;
+
+import java.util.Optional;
+
+/// The limit that a proof assumes for the difference between any two clocks.
+///
+/// @param expression the limit in ticks, such as `2` or `skew + 1`, unless it has no short text. A
+///     fixed bound appears as its value.
+public record AssumedSkew(Optional<String> expression) {
+
+    /// Returns empty if the setup has no clocks, or does not limit their skew.
+    public static Optional<AssumedSkew> of(TransitionSystem system) {
+        var printer = new BoundsConditions(system.model().bounds());
+        Optional<Term> limit = system.layout().clocks().flatMap(SymbolicClocks.Limits::maxSkew);
+        return limit.map(it -> new AssumedSkew(printer.describeNumber(it)));
+    }
+
+    /// Returns the assumption as a sentence.
+    public String describe() {
+        return "The skew between any two clocks, in ticks, is at most %s, even during a crash."
+                .formatted(expression.orElse("the second argument of Setup.clocks"));
+    }
+}
