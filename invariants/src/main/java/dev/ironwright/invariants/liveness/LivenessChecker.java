@@ -42,6 +42,7 @@ public final class LivenessChecker {
             Plan searchPlan,
             Control searchControl,
             Progress.Listener listener) {
+        FairnessLimit.rejectTimeLimits(modelInstance.model().assumptions());
         if (temporalClaims(modelInstance).isEmpty()) {
             var report = Checker.check(modelInstance, searchPlan, searchControl, listener);
             return LivenessReport.withoutLiveness(report, Optional.empty(), searchControl);

@@ -18,6 +18,7 @@ import dev.ironwright.protocols.PacketCopies;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Witnessed;
 import dev.ironwright.protocols.internal.ModelAssertions;
 
@@ -69,6 +70,11 @@ public record ClaimType(
         return claimInterface.isAssignableFrom(record);
     }
 
+    /// Returns the [Timely] assumptions. Only a proof can establish a claim that has any.
+    public List<ClaimType> timeLimits() {
+        return assumptions.stream().filter(it -> it.is(Timely.class)).toList();
+    }
+
     @SuppressWarnings("unchecked")
     static ClaimType of(Class<?> recordClass, ModelTypes modelTypes) {
         if (!recordClass.isRecord()) {
@@ -106,6 +112,7 @@ public record ClaimType(
     /// its claims may lack the refinement whose state an assumption reads.
     private static List<ClaimType> assumptionsOf(Class<?> recordClass, ModelTypes modelTypes) {
         var types = LivenessLemmas.assumptionsUnder(recordClass);
+        LivenessLemmas.requireValidTiming(recordClass, types);
         types.forEach(ModelAssertions::enable);
         return types.stream()
                 .map(it -> LivenessLemmas.requireConstantLimit(of(it, modelTypes)))

@@ -68,7 +68,7 @@ public final class ShortestPathViewModel {
             switch (ClaimKind.of(model.orElseThrow(), claimName)) {
                 case INVARIANT, STEP_INVARIANT, REFINEMENT ->
                         searchTargets.add(new SearchTarget.Violation(claimName));
-                case GOAL, CONSTRAINT, FINAL, TEMPORAL, CHAIN, LIVENESS_LEMMA -> {}
+                case GOAL, CONSTRAINT, FINAL, TEMPORAL, CHAIN, LIVENESS_LEMMA, TIME_BOUND -> {}
             }
         }
         if (searchTargets.stream().filter(SearchTarget.Violation.class::isInstance).count() > 1) {

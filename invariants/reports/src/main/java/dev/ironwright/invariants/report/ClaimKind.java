@@ -8,6 +8,7 @@ import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Settles;
 import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.Timed;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
 
@@ -21,7 +22,8 @@ public enum ClaimKind {
     TEMPORAL("temporal"),
     CHAIN("chain"),
     LIVENESS_LEMMA("liveness lemma"),
-    FINAL("final state");
+    FINAL("final state"),
+    TIME_BOUND("time bound");
 
     private final String displayName;
 
@@ -48,6 +50,9 @@ public enum ClaimKind {
         if (claim.is(Chain.class)) {
             return CHAIN;
         }
+        if (claim.is(Timed.class)) {
+            return TIME_BOUND;
+        }
         if (claim.is(Settles.class)) {
             return LIVENESS_LEMMA;
         }
@@ -69,13 +74,13 @@ public enum ClaimKind {
     public boolean isVacuousIfUnevaluated() {
         return switch (this) {
             case INVARIANT, STEP_INVARIANT, REFINEMENT, GOAL -> true;
-            case CONSTRAINT, FINAL, TEMPORAL, CHAIN, LIVENESS_LEMMA -> false;
+            case CONSTRAINT, FINAL, TEMPORAL, CHAIN, LIVENESS_LEMMA, TIME_BOUND -> false;
         };
     }
 
-    /// Returns whether this is a liveness claim.
+    /// Returns whether this is a liveness claim, or a time bound, which is proved with those.
     public boolean isLiveness() {
-        return this == TEMPORAL || this == CHAIN || this == LIVENESS_LEMMA;
+        return this == TEMPORAL || this == CHAIN || this == LIVENESS_LEMMA || this == TIME_BOUND;
     }
 
     /// Returns whether such a claim can be omitted without changing the model's behaviour.

@@ -69,7 +69,7 @@ record MutantWriter(Path outputFolder, LoadedModel loadedModel) {
         return switch (outcome) {
             case MutantOutcome.KilledByClaim(var claim, var _) ->
                     switch (ClaimKind.of(loadedModel.instance().model(), claim)) {
-                        case TEMPORAL, CHAIN, LIVENESS_LEMMA -> "liveness";
+                        case TEMPORAL, CHAIN, LIVENESS_LEMMA, TIME_BOUND -> "liveness";
                         case INVARIANT, STEP_INVARIANT, REFINEMENT, GOAL, CONSTRAINT, FINAL ->
                                 MutantSaveOptions.CLAIM_OUTCOME;
                     };

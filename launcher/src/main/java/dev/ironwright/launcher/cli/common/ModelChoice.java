@@ -24,6 +24,7 @@ import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Model;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -180,14 +181,35 @@ public record ModelChoice(
                     "--lemmas needs the model's source files",
                     "Package the sources next to the classes.");
         }
-        return load(ProofAttempt.withProofOnlyClaims(compiled));
+        return load(withLemmas(compiled, selectedClaims));
+    }
+
+    /// Adds the `@ProofOnly` claims, except those with time limits, which no search can check.
+    private static Loaded withLemmas(Loaded compiled, List<String> claimNames) {
+        var model = ProofAttempt.withProofOnlyClaims(compiled).model();
+        var untimedNames = new ArrayList<String>();
+        for (var claim : model.claims()) {
+            if (claim.timeLimits().isEmpty()) {
+                untimedNames.add(claim.name());
+            } else if (claimNames.contains(claim.name())) {
+                throw CommandFailure.usageError(
+                        claim.name() + " assumes time limits, which a search does not support",
+                        "Use prove with --property " + claim.name() + ".");
+            }
+        }
+        return new Loaded(
+                compiled.name(),
+                model.claiming(untimedNames),
+                compiled.sources(),
+                compiled.variant(),
+                compiled.warnings());
     }
 
     /// Loads the model, with its `@ProofOnly` claims if it otherwise lacks one of the named claims.
     public LoadedModel loadForClaims(List<String> claimNames) {
         var compiled = compileModel();
         boolean hasAll = claimNames.stream().allMatch(it -> compiled.model().claim(it).isPresent());
-        return load(hasAll ? compiled : ProofAttempt.withProofOnlyClaims(compiled));
+        return load(hasAll ? compiled : withLemmas(compiled, claimNames));
     }
 
     public LoadedModel load(Loaded compiledModel) {
