@@ -25,7 +25,8 @@ record LivenessProofJson(
             List<String> fairness,
             List<String> caveats,
             List<String> lemmas,
-            List<LivenessJson.AssumptionJson> assumes) {}
+            List<LivenessJson.AssumptionJson> assumes,
+            @Nullable String bound) {}
 
     record FailureJson(
             String claim,
@@ -60,7 +61,8 @@ record LivenessProofJson(
                 proof.fairness(),
                 proof.caveats(),
                 proof.lemmas(),
-                assumptionsJson(proof.assumptions()));
+                assumptionsJson(proof.assumptions()),
+                proof.bound().orElse(null));
     }
 
     private static FailureJson failureJson(

@@ -15,6 +15,7 @@ import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.ClaimType;
@@ -28,9 +29,10 @@ public record LivenessSection(ProofFindings findings) {
 
     private static final String WEAK = "weak fairness of ";
 
-    /// Returns the sentences that state the assumptions, the fairness and the caveats of an argument.
+    /// Returns the sentences that state the bound, assumptions, fairness and caveats of a proof.
     public static List<String> remarksOn(LivenessResult.Proved proof) {
         var remarks = new ArrayList<String>();
+        proof.bound().ifPresent(it -> remarks.add("Time bound: " + it));
         if (!proof.assumptions().isEmpty()) {
             remarks.add(
                     "It assumes "
@@ -96,6 +98,7 @@ public record LivenessSection(ProofFindings findings) {
                 addPremises(proof, report, out);
             }
         }
+        addBoundsOfLemmas(out);
         addAssumptions(assumptions(), out);
     }
 
@@ -112,7 +115,18 @@ public record LivenessSection(ProofFindings findings) {
             }
             addPremises(proof, report, out);
         }
+        addBoundsOfLemmas(out);
         addAssumptions(assumptions(), out);
+    }
+
+    private void addBoundsOfLemmas(DocumentBuilder out) {
+        var deadlines =
+                Values.filter(
+                        findings.livenessProofs(), it -> it.isLemma() && it.bound().isPresent());
+        if (!deadlines.isEmpty()) {
+            out.addHeading("Time bounds of the lemmas");
+            deadlines.forEach(it -> out.addText(it.claim() + ": " + it.bound().orElseThrow()));
+        }
     }
 
     private static void addPremises(
@@ -125,8 +139,18 @@ public record LivenessSection(ProofFindings findings) {
     }
 
     static void addAssumptions(List<ClaimType> assumptions, DocumentBuilder out) {
+        var timeLimits = Values.filter(assumptions, it -> it.is(Timely.class));
+        addAssumptions("Assumed time limits, which apply from the start", timeLimits, out);
+        addAssumptions(
+                "Assumed to hold from some point on",
+                Values.filter(assumptions, it -> !timeLimits.contains(it)),
+                out);
+    }
+
+    private static void addAssumptions(
+            String heading, List<ClaimType> assumptions, DocumentBuilder out) {
         if (!assumptions.isEmpty()) {
-            out.addHeading("Assumed to hold from some point on");
+            out.addHeading(heading);
             assumptions.forEach(it -> out.addText(describe(it)));
         }
     }

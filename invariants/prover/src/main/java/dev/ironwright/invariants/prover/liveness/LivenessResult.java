@@ -6,6 +6,7 @@ import dev.ironwright.protocols.model.ClaimType;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 
 /// How the proof of one liveness claim ended.
 public sealed interface LivenessResult {
@@ -17,20 +18,22 @@ public sealed interface LivenessResult {
     /// @param caveats sentences that start with `Vacuous:`, `Conditional:` or `Bound as rank:`
     /// @param lemmas the liveness claims that it names
     /// @param isLemma whether the claim was proved only because another one names it
+    /// @param bound the sentence that a deadline states
     record Proved(
             ClaimType type,
             List<String> steps,
             List<String> fairness,
             List<String> caveats,
             List<String> lemmas,
-            boolean isLemma)
+            boolean isLemma,
+            Optional<String> bound)
             implements LivenessResult {
         Proved(
                 TemporalClaim claim,
                 List<String> steps,
                 List<String> fairness,
                 List<String> caveats) {
-            this(claim.type(), steps, fairness, caveats, List.of(), false);
+            this(claim.type(), steps, fairness, caveats, List.of(), false, Optional.empty());
         }
 
         static Proved vacuous(TemporalClaim claim, String reason) {
@@ -54,7 +57,11 @@ public sealed interface LivenessResult {
 
         public Proved withCaveat(String caveat) {
             return new Proved(
-                    type, steps, fairness, Values.append(caveats, caveat), lemmas, isLemma);
+                    type, steps, fairness, Values.append(caveats, caveat), lemmas, isLemma, bound);
+        }
+
+        public Proved withBound(Optional<String> sentence) {
+            return new Proved(type, steps, fairness, caveats, lemmas, isLemma, sentence);
         }
 
         /// Returns a copy that also has the fairness and the ranks of these lemmas.
@@ -73,7 +80,8 @@ public sealed interface LivenessResult {
                     List.copyOf(allFairness),
                     List.copyOf(allCaveats),
                     names,
-                    isOnlyLemma);
+                    isOnlyLemma,
+                    bound);
         }
     }
 

@@ -2,6 +2,8 @@ package dev.ironwright.invariants.prover.source;
 
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimap;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ReturnTree;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,6 +43,18 @@ public final class Methods {
         return code.getSimpleName().contentEquals(name)
                 || name.equals(
                         SourceIndex.ownerOf(code).getSimpleName() + "." + code.getSimpleName());
+    }
+
+    /// Returns the expression that a record's implementation of a method returns, or else a call.
+    public String resultTextOf(Class<?> record, Class<?> owner, String methodName) {
+        var method = overrideIn(record, methodOf(owner, methodName, 0));
+        if (sources.declarationOf(method) instanceof MethodTree tree
+                && tree.getBody() != null
+                && tree.getBody().getStatements().size() == 1
+                && tree.getBody().getStatements().getFirst() instanceof ReturnTree result) {
+            return result.getExpression().toString().replaceAll("\\s+", " ");
+        }
+        return methodName + "()";
     }
 
     ExecutableElement methodOf(Class<?> declaringType, String methodName, int parameterCount) {

@@ -18,9 +18,14 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Deadline;
+import dev.ironwright.protocols.Timely;
+import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Records;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -31,6 +36,7 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
 
     /// Adds the first few failing tuples of each claim, unless the verdict already covers them.
     void addBriefDetails(Verdict.Violated violation) {
+        addTiming(violation);
         violation
                 .beside()
                 .ifPresent(specificationRun ->
@@ -47,6 +53,7 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
 
     /// Adds every recorded tuple with its values, starting with those of the named claim.
     public void addFullDetails(Verdict.Violated violation, String firstClaimName) {
+        addTiming(violation);
         violation
                 .beside()
                 .filter(_ -> violation.property().equals(firstClaimName))
@@ -58,6 +65,32 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                                 Comparator.comparing(brokenClaim ->
                                         !brokenClaim.property().equals(firstClaimName)))
                         .forEach(brokenClaim -> addBrokenClaim(brokenClaim, true));
+    }
+
+    /// Adds the time limits that the trace keeps, and the deadline that it misses.
+    private void addTiming(Verdict.Violated violation) {
+        var assumptions = instance.model().claim(violation.property()).map(ClaimType::timeLimits);
+        for (var assumption : assumptions.orElse(List.of())) {
+            var bounds = Collections.nCopies(assumption.components().size(), instance.bounds());
+            var limits = (Timely) Records.construct(assumption.record(), bounds.toArray());
+            out.addHeading("The execution keeps the time limits");
+            out.addText(
+                    Severity.GOOD,
+                    1,
+                    "%s: the period is %s, and the delay is %s."
+                            .formatted(
+                                    assumption.name(),
+                                    formatCount(limits.period(), "tick"),
+                                    formatCount(limits.delay(), "tick")));
+        }
+        if (violation.tuple() instanceof Deadline deadline) {
+            var host = deadline.clock();
+            out.addText(
+                    Severity.BAD,
+                    1,
+                    "The work is due at tick %s, but is still pending when the clock of %s reads %s."
+                            .formatted(deadline.due(), host, deadline.time().clock(host)));
+        }
     }
 
     private void addBrokenClaim(BrokenClaim brokenClaim, boolean showsAllDetails) {

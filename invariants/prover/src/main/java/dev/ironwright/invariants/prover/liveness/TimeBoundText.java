@@ -1,0 +1,31 @@
+package dev.ironwright.invariants.prover.liveness;
+
+import dev.ironwright.invariants.prover.source.Methods;
+import dev.ironwright.protocols.Deadline;
+import dev.ironwright.protocols.Timely;
+import dev.ironwright.protocols.model.ClaimType;
+
+import java.util.Optional;
+
+/// States time bounds and time limits with the model's own expressions.
+public record TimeBoundText(Methods methods) {
+    /// Returns the sentence that a claim states, if it is a [Deadline].
+    public Optional<String> boundOf(ClaimType claim) {
+        if (!claim.is(Deadline.class)) {
+            return Optional.empty();
+        }
+        var clock = methods.resultTextOf(claim.record(), Deadline.class, "clock");
+        var due = methods.resultTextOf(claim.record(), Deadline.class, "due");
+        return Optional.of(
+                "While `pending()` is true, the clock of `%s` reads at most `%s`."
+                        .formatted(clock, due));
+    }
+
+    /// Returns the sentence that a [Timely] assumption states.
+    public String limitsOf(ClaimType assumption) {
+        var period = methods.resultTextOf(assumption.record(), Timely.class, "period");
+        var delay = methods.resultTextOf(assumption.record(), Timely.class, "delay");
+        return "Under %s, an enabled fair action waits at most `%s` ticks of any clock, and a fair delivery at most `%s`."
+                .formatted(assumption.name(), period, delay);
+    }
+}
