@@ -17,7 +17,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
     ///
     /// @param length the duration of a lease, in ticks
     /// @param skew the maximum difference between two clocks
-    /// @param fair whether clocks keep ticking and the arbiter keeps granting leases
+    /// @param fair whether clocks keep ticking, and leases keep being granted and delivered
     public record Bounds(
             @Default("2") @Range(min = 1, max = 4) int servers,
             @Default("5") @Range(min = 0, max = 20) int lastTick,
@@ -61,6 +61,7 @@ public final class LeaderLease implements Protocol<LeaderLease.Bounds> {
                         .symmetric(Server.class);
         return bounds.fair
                 ? setup.fairClocks()
+                        .fairDelivery()
                         .weaklyFair(Lend.class)
                         .assumeLastTick("only leases that end by the last tick matter")
                 : setup;
