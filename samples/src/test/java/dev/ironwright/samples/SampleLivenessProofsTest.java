@@ -66,7 +66,7 @@ class SampleLivenessProofsTest {
                 argument::toString);
     }
 
-    private static Loaded edited(Loaded model, String pattern, String replacement) {
+    static Loaded edited(Loaded model, String pattern, String replacement) {
         var files =
                 Values.map(
                         model.sources().files(),

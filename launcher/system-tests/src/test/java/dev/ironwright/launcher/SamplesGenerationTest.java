@@ -83,7 +83,8 @@ class SamplesGenerationTest {
                     Map.entry("register-paxos", ""),
                     Map.entry("ring-election", ""),
                     Map.entry("single-copy-register", ""),
-                    Map.entry("two-phase-commit", ""));
+                    Map.entry("two-phase-commit", ""),
+                    Map.entry("view-change", ""));
 
     /// Samples that are too large to explore completely.
     private static final ImmutableSet<String> LARGE =
