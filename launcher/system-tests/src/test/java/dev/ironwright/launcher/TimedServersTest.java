@@ -159,7 +159,8 @@ class TimedServersTest {
                 BusyActions.warning(generated.code(), NODES, Map.of())
                         .orElseThrow()
                         .contains("StartElection"));
-        var first = NODES.getFirst(); var earlierProcesses = ProcessHandle.current().children().toList();
+        var first = NODES.getFirst();
+        var earlierProcesses = ProcessHandle.current().children().toList();
         var servers =
                 ServerProcesses.start(
                         generated.code(),
@@ -170,20 +171,27 @@ class TimedServersTest {
             while (!servers.lastLines(first, 20).toString().contains("busy: ")
                     || servers.status(first).isEmpty()) {
                 Thread.sleep(100);
-            } terminateServers(earlierProcesses);
+            }
+            terminateServers(earlierProcesses);
         }
         assertTrue(servers.lastLines(first, 5).toString().contains("shut down"));
     }
 
     /// Unlike [ServerProcesses#close], this waits however long the snapshot of a backlog takes.
-private static void terminateServers(List<ProcessHandle> earlierProcesses) throws Exception {
-var processes = ProcessHandle.current().children().filter(it -> !earlierProcesses.contains(it)).toList();
-assertEquals(2, processes.size());
-processes.forEach(ProcessHandle::destroy);
-for (var process : processes) { process.onExit().get(); }
-}
+    private static void terminateServers(List<ProcessHandle> earlierProcesses) throws Exception {
+        var processes =
+                ProcessHandle.current()
+                        .children()
+                        .filter(it -> !earlierProcesses.contains(it))
+                        .toList();
+        assertEquals(2, processes.size());
+        processes.forEach(ProcessHandle::destroy);
+        for (var process : processes) {
+            process.onExit().get();
+        }
+    }
 
-@Test
+    @Test
     void configurationSetsKnownTimersOnly() throws Exception {
         var code = timedCode();
         var file = folder.resolve("cluster.conf");

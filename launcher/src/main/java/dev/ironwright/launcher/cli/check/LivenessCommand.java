@@ -100,7 +100,8 @@ public final class LivenessCommand implements Command {
             throw CommandFailure.usageError(
                     "no liveness claim is enabled in " + loadedModel.modelName(),
                     "Add a LeadsTo, Eventually, AlwaysEventually, EventuallyAlways or Chain claim,"
-                        + " or enable one with --set. --lemmas includes those marked @ProofOnly.");
+                        + " or enable one with --set. --lemmas includes those marked @ProofOnly,"
+                        + " except time bounds, which need prove.");
         }
         return loadedModel.withClaims(livenessClaims, modelChoice.networkOverride());
     }
