@@ -104,8 +104,9 @@ public record ProvedSection(ProofReport proofReport, Sources sources) {
                     "Bounds",
                     Values.append(restrictions, "otherwise any values from their minimums"));
         }
-        var text = String.join(" ", proofReport.assumptions());
-        out.addText(LONG_LIST.matcher(text).replaceAll("$1 and others."));
+        for (var assumption : proofReport.assumptions()) {
+            out.addText(LONG_LIST.matcher(assumption).replaceAll("$1 and others."));
+        }
     }
 
     void addTo(DocumentBuilder out) {
