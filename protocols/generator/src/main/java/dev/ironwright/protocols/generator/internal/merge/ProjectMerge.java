@@ -13,6 +13,12 @@ import java.util.TreeSet;
 
 /// A user's edits of generated Java files, merged into the current version of those files.
 ///
+/// The merge compares declarations, not lines. It first finds the names that the generator has
+/// changed, and applies them to the original and the edited files, so that a renaming is no
+/// conflict. [FileMerge] then merges each file that the generator has changed. That is repeated
+/// until every removed member which the user's code still needs has been kept. See
+/// `docs/decisions/0085-reworded-samples-accept-earlier-reasons.md`.
+///
 /// @param files the merged text, by path; omits the files with syntax errors
 public record ProjectMerge(Map<String, String> files) {
 
