@@ -130,7 +130,7 @@ class LivenessAssumptionsTest {
 
         assertContains(
                 run(0, "liveness", "--property", "WorkEnds"),
-                "The check covers only the example given by isLive().");
+                "The check used the body of isLive(). Only a proof covers other results.");
     }
 
     @Test

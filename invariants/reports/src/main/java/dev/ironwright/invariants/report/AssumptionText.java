@@ -63,7 +63,7 @@ public final class AssumptionText {
                         .toList();
         return names.isEmpty()
                 ? ""
-                : " The check covers only the example given by %s."
+                : " The check used the body of %s. Only a proof covers other results."
                         .formatted(TextFormat.joinWithAnd(names));
     }
 

@@ -105,10 +105,14 @@ public record LivenessDetails(
                     "The links establish the claim by %s, and the search for fair cycles agrees."
                             .formatted(TextFormat.joinWithAnd(claimResult.fairnessUsedByProof())));
         }
-        if (!claimResult.unneededFairness().isEmpty()) {
+        var unneeded = claimResult.unneededFairness();
+        if (unneeded.size() == 1) {
+            out.addDetail("The claim does not need " + unneeded.getFirst() + ".");
+        } else if (!unneeded.isEmpty()) {
             out.addDetail(
-                    "The claim also holds without any one of: "
-                            + String.join(", ", claimResult.unneededFairness()));
+                    "The claim still holds if any one of these is removed: "
+                            + String.join(", ", unneeded)
+                            + ".");
         }
     }
 

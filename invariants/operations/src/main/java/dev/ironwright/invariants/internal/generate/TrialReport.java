@@ -91,6 +91,9 @@ record TrialReport(
 
     private String summary(ServerTrial.Result result) {
         var requests = trial.plan().requests();
+        if (setup.serves() && requests.isEmpty() && result.steps() == 0) {
+            return "nothing was tested, because there was no request to send";
+        }
         return "%s took %s in %s simulated ms%s%s"
                 .formatted(
                         formatCount(trial.plan().servers().size(), "server"),
