@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Lists;
+
 import dev.ironwright.launcher.cli.CommandDispatcher;
 import dev.ironwright.protocols.Values;
 
@@ -156,7 +158,10 @@ class ManualRulesTest {
     }
 
     private static boolean hasInvalidChoice(OptionSpec option) {
-        var choices = List.of(option.paramLabel().split("\\|", -1));
+        var choices =
+                option.paramLabel().equals("VERDICT")
+                        ? Lists.newArrayList(option.completionCandidates())
+                        : List.of(option.paramLabel().split("\\|", -1));
         return choices.size() > 1 && !choices.containsAll(option.stringValues());
     }
 

@@ -163,11 +163,8 @@ record InductArguments(
     }
 
     static OptionSpec expectOption() {
-        return OptionSpecs.choiceOption(
-                "--expect",
-                VERDICT_NAMES,
-                "exits with status 0 if this is the verdict," + " otherwise 19;",
-                "not-inductive:NAME also specifies the invariant");
+        return OptionSpecs.expectOption(
+                VERDICT_NAMES, "not-inductive:NAME also specifies the invariant");
     }
 
     static String notLoadedReason(boolean wasInterrupted) {

@@ -73,11 +73,8 @@ public final class ProveCommand implements Command {
                                                 "--emit",
                                                 "DIR",
                                                 "writes the proof obligations as SMT-LIB files"),
-                                        OptionSpecs.choiceOption(
-                                                "--expect",
+                                        OptionSpecs.expectOption(
                                                 ExpectedProofVerdict.VERDICT_LABELS,
-                                                "exits with status 0 if this is the verdict,"
-                                                        + " otherwise 19;",
                                                 "violated:NAME and not-inductive:NAME also name the"
                                                         + " claim"),
                                         OptionSpecs.flagOption(

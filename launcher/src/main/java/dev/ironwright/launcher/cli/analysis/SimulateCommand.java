@@ -112,11 +112,7 @@ public final class SimulateCommand implements Command {
     }
 
     private static OptionSpec expectOption() {
-        return OptionSpecs.choiceOption(
-                "--expect",
-                VERDICTS,
-                "exits with status 0 if this is the verdict, otherwise 19;",
-                "holds-within: no violation was found");
+        return OptionSpecs.expectOption(VERDICTS, "holds-within: no violation was found");
     }
 
     private static ExpectedVerdict parseExpectation(String text) {

@@ -70,10 +70,8 @@ public final class CheckCommand implements Command {
                                 "--max-states", "N", "stops after N distinct states"),
                         OptionSpecs.valueOption(
                                 "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
-                        OptionSpecs.choiceOption(
-                                "--expect",
+                        OptionSpecs.expectOption(
                                 ExpectedVerdict.verdictLabels(),
-                                "exits with status 0 if this is the verdict, otherwise 19;",
                                 "violated:NAME also specifies the claim"),
                         OptionSpecs.reportFormatOption(),
                         OptionSpecs.traceFileOption(),
@@ -88,14 +86,15 @@ public final class CheckCommand implements Command {
                                 "--watch", "checks again whenever a source is saved"),
                         OptionSpecs.clusterOption(),
                         OptionSpecs.partitionsOption());
-        return OptionSpecs.commandSpec(
+        var command =
+                OptionSpecs.commandSpec(
                         SUMMARY,
                         OptionSpecs.withStorageOptions(options),
                         List.of(
                                 "check two-phase-commit --set resourceManagers=5",
                                 "check paxos:forgets-vote --expect violated --trace bug.itf.json",
-                                "check MyProtocol.java --max-time 60s --format json"))
-                .addPositional(OptionSpecs.modelParameter());
+                                "check MyProtocol.java --max-time 60s --format json"));
+        return CheckHelp.grouped(command.addPositional(OptionSpecs.modelParameter()));
     }
 
     private static OptionSpec partialOrderOption() {

@@ -40,10 +40,8 @@ public final class LivenessCommand implements Command {
                                 "--max-states", "N", "stops after N distinct states"),
                         OptionSpecs.valueOption(
                                 "--max-time", "TIME", "time limit, such as 500ms, 60s, 5m or 1h"),
-                        OptionSpecs.choiceOption(
-                                "--expect",
+                        OptionSpecs.expectOption(
                                 ExpectedVerdict.verdictLabels(),
-                                "exits with status 0 if this is the verdict, otherwise 19;",
                                 "liveness:NAME also specifies the claim"),
                         OptionSpecs.valueOption(
                                 "--at",

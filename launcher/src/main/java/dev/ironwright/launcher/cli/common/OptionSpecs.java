@@ -7,6 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,6 +47,17 @@ public final class OptionSpecs {
                 .paramLabel(String.join("|", allowedValues))
                 .completionCandidates(allowedValues)
                 .description(description)
+                .build();
+    }
+
+    /// The option `--expect`, whose values are too many for its label.
+    public static OptionSpec expectOption(List<String> verdicts, String... details) {
+        var lines = new ArrayList<String>();
+        lines.add("exits with status 0 if this is the verdict, otherwise 19;");
+        lines.add("one of " + String.join(", ", verdicts) + ";");
+        lines.addAll(List.of(details));
+        return choiceOption("--expect", verdicts, lines.toArray(String[]::new)).toBuilder()
+                .paramLabel("VERDICT")
                 .build();
     }
 

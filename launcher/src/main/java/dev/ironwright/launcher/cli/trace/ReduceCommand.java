@@ -62,11 +62,8 @@ public final class ReduceCommand implements Command {
                                         "--events",
                                         "FILE.jsonl",
                                         "writes the event log derived from the trace"),
-                                OptionSpecs.choiceOption(
-                                        "--expect",
+                                OptionSpecs.expectOption(
                                         List.of(REDUCED_VERDICT, REJECTED_VERDICT),
-                                        "exits with status 0 if this is the verdict,"
-                                                + " otherwise 19;",
                                         "refused:RULE also specifies the violated rule"),
                                 OutputFile.forceOption(),
                                 OptionSpecs.formatOption()),
