@@ -2,7 +2,7 @@ package dev.ironwright.explorer.environment;
 
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.model.Instance.BoundAction;
-import dev.ironwright.protocols.model.Records;
+import dev.ironwright.protocols.model.NowClocks;
 
 /// Determines the clock value at which an action instance is enabled. An action that reads a
 /// clock is instantiated once per tick.
@@ -18,14 +18,14 @@ public final class ActionTicks {
     /// Returns the tick at which this action may be taken, or [#ANY_TICK].
     public static int requiredTickOf(BoundAction action) {
         var distinctClocks =
-                Records.components(action.type().record()).stream()
-                        .filter(component -> component.getType() == Clock.class)
-                        .map(component -> (Clock) Records.get(component, action.action()))
+                action.type().parameters().stream()
+                        .filter(parameter -> parameter.type() == Clock.class)
+                        .map(parameter -> NowClocks.tickOf(action, parameter))
                         .distinct()
                         .toList();
         return switch (distinctClocks.size()) {
             case 0 -> ANY_TICK;
-            case 1 -> distinctClocks.getFirst().tick();
+            case 1 -> distinctClocks.getFirst();
             default -> NEVER_ENABLED;
         };
     }

@@ -273,6 +273,9 @@ public record Domains(Record bounds, List<HostId> hosts, Setup setup) {
         if (parameter.type() == HostId.class) {
             return Optional.of(hostDomainOf(parameter));
         }
+        if (NowClocks.isBound(parameter)) {
+            return setup.faults().clocks().map(it -> Values.map(allClockTicks(it), Clock::tick));
+        }
         if (parameter.type() == Clock.class) {
             return setup.faults().clocks().map(Domains::allClockTicks);
         }

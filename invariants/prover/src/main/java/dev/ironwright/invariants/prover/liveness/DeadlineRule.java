@@ -26,6 +26,7 @@ import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.NowClocks;
 import dev.ironwright.protocols.model.Records;
 
 import java.util.ArrayList;
@@ -124,13 +125,15 @@ final class DeadlineRule {
         return obligations;
     }
 
-    /// A `@Now` reading is unrelated to the ticks.
-    private static void rejectUnrelatedReadings(FairStep fairStep) {
-        if (fairStep.actions().stream()
-                .flatMap(it -> Records.components(it.record()).stream())
-                .anyMatch(it -> it.isAnnotationPresent(Now.class))) {
+    /// A `@Now` reading is unrelated to the ticks of the clocks that a setup declares.
+    private void rejectUnrelatedReadings(FairStep fairStep) {
+        if (!NowClocks.isBound(system.model())
+                && fairStep.actions().stream()
+                        .flatMap(it -> Records.components(it.record()).stream())
+                        .anyMatch(it -> it.isAnnotationPresent(Now.class))) {
             throw new UnsupportedConstructException(
-                    "a @Now component in the helpful step of a deadline", "Read a Clock.");
+                    "a @Now component in the helpful step of a deadline",
+                    "Read a Clock, or remove the clocks from the setup.");
         }
     }
 

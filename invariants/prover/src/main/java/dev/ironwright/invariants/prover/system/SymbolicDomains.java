@@ -19,6 +19,7 @@ import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.When;
 import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.NowClocks;
 import dev.ironwright.protocols.model.Parameter;
 import dev.ironwright.protocols.model.Records;
 
@@ -98,12 +99,13 @@ public record SymbolicDomains(Evaluator evaluator, Value bounds, Layout layout, 
     /// The checker selects the instances whose accessor returns the host's reading.
     private SymbolicCollection readingsOf(ActionType type, Parameter parameter, Term tick) {
         if (domainMethod(parameter.domainNames()).isPresent()
-                || evaluator.sources().mayChangeWhenCopied(type.record())) {
+                || evaluator.sources().mayChangeComponents(type.record())) {
             throw new UnsupportedConstructException(
                     "a Clock with a domain, a constructor or an accessor",
                     "Test the reading in step.");
         }
-        return SymbolicCollection.of(SymbolicClocks.reading(tick));
+        return SymbolicCollection.of(
+                NowClocks.isBound(parameter) ? Value.of(tick) : SymbolicClocks.reading(tick));
     }
 
     /// Adds unknown numbers to the domain of a clock. They are 0 in sampled states.

@@ -1,0 +1,59 @@
+package dev.ironwright.invariants.prover;
+
+import dev.ironwright.invariants.internal.advice.Advice;
+import dev.ironwright.protocols.Setup;
+import dev.ironwright.protocols.Timely;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ActionType;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.model.NowClocks;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Decides whether a proof binds `@Now` components to clocks. That excludes executions of the
+/// checked model, so such a proof establishes only claims that rest on a [Timely] assumption.
+final class NowBinding {
+    static final String ASSUMPTION =
+            "A @Now component reads its host's clock instead of its domain. That clock starts at"
+                    + " 0, and one tick is one unit of @Now.";
+
+    private NowBinding() {}
+
+    /// Returns the model to prove instead of the declared one. The ticks of declared clocks
+    /// have a unit of their own, so nothing is bound to them.
+    ///
+    /// @throws IllegalArgumentException if only some of the claims need the binding
+    static Optional<Model> modelFor(ClaimSelection selection, Model model, Setup setup) {
+        var claims = Values.concat(selection.requestedClaims(), selection.livenessClaims());
+        var timed = Values.filter(claims, it -> !it.timeLimits().isEmpty());
+        if (timed.isEmpty()
+                || setup.faults().clocks().isPresent()
+                || model.actions().stream().noneMatch(ActionType::readsClock)) {
+            return Optional.empty();
+        }
+        for (var claim : claims) {
+            if (!timed.contains(claim)) {
+                var remedy =
+                        selection.requestedClaims().contains(claim)
+                                ? "to prove one of them alone, " + Advice.SELECT_CLAIM.text()
+                                : "name the assumption in the uses of " + claim.name();
+                throw new IllegalArgumentException(
+                        ("%s and %s cannot share a proof, because only the first rests on a"
+                                        + " Timely assumption, under which @Now reads a clock; %s")
+                                .formatted(timed.getFirst().name(), claim.name(), remedy));
+            }
+        }
+        return Optional.of(NowClocks.bind(model));
+    }
+
+    /// Omits the invariants of a bound model, which other readings may violate.
+    static List<String> reportedAmong(List<String> provedNames, TranslatedModel translated) {
+        if (!NowClocks.isBound(translated.sizes().model())) {
+            return provedNames;
+        }
+        var timedNames = Values.map(translated.selection().livenessClaims(), ClaimType::name);
+        return Values.filter(provedNames, timedNames::contains);
+    }
+}
