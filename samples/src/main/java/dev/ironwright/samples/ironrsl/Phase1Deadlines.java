@@ -194,7 +194,8 @@ interface Phase1Deadlines {
         }
     }
 
-    /// So a longer timer that the leader has started does not expire in phase 1.
+    /// Unless some replica leaves the view, a view timer that its live leader has started, and
+    /// that is longer than two periods and two delays, does not expire in phase 1.
     @Proof(uses = {Synchrony.class, Phase1EndsInTime.class})
     record LongTimerOutlastsPhase1(
             At<Replica> leader, Hosts<Replica> replicas, Environment time, Bounds bounds)
