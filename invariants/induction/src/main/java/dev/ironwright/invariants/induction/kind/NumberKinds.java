@@ -60,6 +60,11 @@ public final class NumberKinds {
         return ofMember(methodName + "/" + parameterCount + "/" + index);
     }
 
+    /// Returns the kind of the readings of clocks.
+    public NumberKind tick() {
+        return ofMember("tick");
+    }
+
     public NumberKind hostIndex() {
         return hostIndex;
     }

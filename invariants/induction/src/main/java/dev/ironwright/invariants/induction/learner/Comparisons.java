@@ -20,6 +20,9 @@ final class Comparisons {
     /// The cost of a comparison that often holds by accident in small instances.
     private static final int UNLIKELY = 20;
 
+    /// The cost of adding a duration to a tick.
+    private static final int SHIFTED = 3;
+
     private static final int LAST_RESORT = 32;
     private static final int MAX_STRING_CONSTANTS = 8;
 
@@ -252,6 +255,9 @@ final class Comparisons {
                             + (isPartOfOrdered(a) && isPartOfOrdered(b) ? 12 : 0);
             addBoth(Atom.less(a, b), cost + 1, cost);
         }
+        if (a.isNumber() && a.kind().isSameAs(vocabulary.kinds().tick())) {
+            hints.durations().forEach(it -> addShiftedOrders(a.apply(Operation.PLUS, it), b));
+        }
         if (a.isNumber() && (a.kind().isCounter() || a.is(Operation.SIZE))) {
             addBoth(Atom.equal(b, successorOf(a)), UNLIKELY, 9);
             add(Atom.less(successorOf(a), b), UNLIKELY);
@@ -265,6 +271,11 @@ final class Comparisons {
                     Atom.of(Operation.INCLUDES, a, b).negated(),
                     a.observations().keys().roles().isEmpty() ? 0 : 12);
         }
+    }
+
+    private void addShiftedOrders(Expression shiftedTick, Expression tick) {
+        addBoth(Atom.less(shiftedTick, tick), SHIFTED, SHIFTED + 1);
+        addBoth(Atom.less(tick, shiftedTick), SHIFTED, SHIFTED + 1);
     }
 
     private void addRingOrders(List<Expression> terms) {

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.learner;
 
+import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.model.Records;
 
@@ -77,6 +78,12 @@ public final class DatumTable {
             }
             default -> scalar(object);
         };
+    }
+
+    /// Returns a host with the reading of its clock as a further part, so that a tick changes it.
+    public Datum withClock(Datum host, long tick) {
+        var parts = List.of(host.part(0), host.part(1), number(tick));
+        return composite(host.object(), new Structure(At.class, parts, List.of()));
     }
 
     private Datum scalar(Object object) {

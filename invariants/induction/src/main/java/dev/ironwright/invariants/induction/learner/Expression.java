@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /// A term or a predicate of a lemma. It is undefined unless its [#guards] hold.
 public final class Expression {
-    /// The detail of [Operation#FIELD].
+    /// The detail of [Operation#FIELD] and [Operation#CLOCK].
     public record Field(String name, int index) {}
 
     /// What is known about the values of a term, which decides with what it is compared.

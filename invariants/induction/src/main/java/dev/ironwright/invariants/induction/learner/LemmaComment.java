@@ -342,7 +342,7 @@ final class LemmaComment {
                     ? owner
                     : possessive(owner) + Implication.pathOf(term);
         }
-        if (!term.is(Operation.FIELD)) {
+        if (!term.is(Operation.FIELD) && !term.is(Operation.CLOCK)) {
             return fill(term.operation().english, term, true);
         }
         var owner =

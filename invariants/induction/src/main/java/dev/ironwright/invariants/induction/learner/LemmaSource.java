@@ -6,6 +6,7 @@ import dev.ironwright.invariants.induction.learner.Condition.Junction;
 import dev.ironwright.invariants.induction.learner.Condition.Not;
 import dev.ironwright.invariants.induction.learner.Condition.Quorum;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.In;
 import dev.ironwright.protocols.Invariant;
@@ -129,6 +130,12 @@ public final class LemmaSource {
         var suffix = sort.isHost() ? "Host" : "Packet";
         var name = nameOf(sort, noun + (noun.endsWith(suffix) ? "" : suffix) + "s");
         components.add(generic(sort.isHost() ? Hosts.class : Packets.class, sort) + " " + name);
+        return name;
+    }
+
+    private String declareEnvironment() {
+        var name = nameOf(Environment.class, "Time");
+        components.add(formatter.apiTypeName(Environment.class) + " " + name);
         return name;
     }
 
@@ -271,6 +278,7 @@ public final class LemmaSource {
         return switch (term.detail()) {
             case Variable variable -> nameOf(variable);
             case Sort role -> declareAll(role);
+            case Expression.Field _ when term.is(Operation.CLOCK) -> declareEnvironment();
             case Class<?> type -> formatter.typeName(type);
             case Datum datum ->
                     term.rawType() == long.class

@@ -14,6 +14,7 @@ import java.util.Set;
 /// @param countedMessages the packets whose senders some host collects
 /// @param broadcastMessages the packets that some step sends to several hosts
 /// @param removesPackets whether a packet can leave the network
+/// @param durations the constants and terms over the bounds by which the code shifts a tick
 public record ModelHints(
         Map<Sort, List<Threshold>> thresholds,
         Set<String> orderedRoles,
@@ -22,7 +23,8 @@ public record ModelHints(
         Set<String> orderedFields,
         Set<Sort> countedMessages,
         Set<Sort> broadcastMessages,
-        boolean removesPackets) {
+        boolean removesPackets,
+        List<Expression> durations) {
     List<Threshold> thresholdsOf(Sort role) {
         return thresholds.getOrDefault(role, List.of());
     }

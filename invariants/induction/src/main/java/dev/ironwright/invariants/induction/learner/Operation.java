@@ -25,6 +25,8 @@ public enum Operation {
     /// The set of the values of a [ValueDomain].
     DOMAIN("{}", "bounds.{}", ""),
     HOST_INDEX("{0}.index()", "the index of {0}", "{0}Index"),
+    /// The reading of a host's clock. In Java, the detail is the name of the `Environment`.
+    CLOCK("{}.clock({0}.id()).tick()", "{0}'s clock", "{0}Clock"),
     /// A call of a helper method. The first operand is the receiver, which a static one ignores.
     CALL("{}", "{}", "{}"),
     PLUS("{0} + {1}", "{0} + {1}", "{0}Plus{1}"),

@@ -6,7 +6,16 @@ import dev.ironwright.protocols.HostId;
 ///
 /// @param index the position among the sorts of a model
 /// @param isSingle whether every state has exactly one member of this sort
-public record Sort(int index, Kind kind, Class<?> type, boolean isSingle) {
+/// @param hasClock whether its members are [hosts with clocks][DatumTable#withClock]
+public record Sort(int index, Kind kind, Class<?> type, boolean isSingle, boolean hasClock) {
+
+    /// The position of a host's tick among the parts of its [Datum], after its id and state.
+    public static final int CLOCK_PART = 2;
+
+    public Sort(int index, Kind kind, Class<?> type, boolean isSingle) {
+        this(index, kind, type, isSingle, false);
+    }
+
     /// The members are packets, hosts with their states, or the shared or ghost variables.
     public enum Kind {
         PACKET,

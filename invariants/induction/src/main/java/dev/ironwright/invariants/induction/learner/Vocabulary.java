@@ -158,8 +158,23 @@ public final class Vocabulary {
                                             terms.size(),
                                             sort.type()),
                                     0));
+                    if (sort.hasClock()) {
+                        terms.add(clockOf(root));
+                    }
                     return terms;
                 });
+    }
+
+    private Expression clockOf(Expression host) {
+        var meaning =
+                new Meaning(int.class, kinds.tick(), host.observations().field(Sort.CLOCK_PART));
+        var part = new Expression.Field("clock", Sort.CLOCK_PART);
+        return new Expression(Operation.CLOCK, part, meaning, List.of(), host);
+    }
+
+    /// Returns true if the model relates the fields with this name to the readings of clocks.
+    public boolean holdsTicks(String fieldName) {
+        return kinds.ofMember(fieldName).isSameAs(kinds.tick());
     }
 
     /// Returns a host's id or a packet's source.

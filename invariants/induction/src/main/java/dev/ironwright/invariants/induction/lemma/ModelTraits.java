@@ -88,7 +88,8 @@ record ModelTraits(FactTable domain, List<StateSample> samples, LearnerStates st
                 Set.of(),
                 countedMessages(),
                 Set.of(),
-                setup.network().consumes());
+                setup.network().consumes(),
+                List.of());
     }
 
     /// Returns the distinct sizes among a majority, the model's limits of counts, and all hosts.

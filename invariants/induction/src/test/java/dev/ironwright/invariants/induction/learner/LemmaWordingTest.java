@@ -83,7 +83,8 @@ class LemmaWordingTest {
                     Set.of(),
                     Set.of(VOTE),
                     Set.of(),
-                    false);
+                    false,
+                    List.of());
     private final Evidence evidence = new Evidence(vocabulary, hints);
 
     private <T> T any(List<T> values) {

@@ -18,6 +18,7 @@ import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.InvariantCandidates;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.StatePaths;
+import dev.ironwright.invariants.prover.value.SymbolicClocks;
 import dev.ironwright.protocols.Values;
 
 import java.util.Comparator;
@@ -25,6 +26,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +61,7 @@ final class CodeAnalysis {
     private final Map<Term, Term> rangesByVariable = new HashMap<>();
     private final Set<Term> symmetricSizes = new HashSet<>();
     private final Set<Term> moduli = new HashSet<>();
+    private final Set<Term> tickOffsets = new LinkedHashSet<>();
     private final Set<String> orderedFields = new HashSet<>();
     private final SetMultimap<Class<?>, Threshold> thresholds = LinkedHashMultimap.create();
 
@@ -94,6 +97,12 @@ final class CodeAnalysis {
                     .flatMap(CodeAnalysis::casesOf)
                     .forEach(it -> symmetricSizes.remove(rangesByVariable.get(it)));
         }
+        if ((term.is(Operator.PLUS) || term.is(Operator.MINUS)) && isTick(term)) {
+            tickOffsets.addAll(Values.filter(operands, CodeAnalysis::isConstant));
+        }
+        if (term.is(Operator.LESS) && operands.stream().anyMatch(this::isDifferenceOfTicks)) {
+            tickOffsets.addAll(Values.filter(operands, CodeAnalysis::isConstant));
+        }
         if (term.name().equals(ModuloAxioms.FUNCTION) || term.is(Operator.FLOOR_MOD)) {
             moduli.add(operands.getLast());
         }
@@ -104,6 +113,35 @@ final class CodeAnalysis {
         }
     }
 
+    /// Returns true for a clock's reading or a field that stores one, perhaps with an offset.
+    private boolean isTick(Term term) {
+        return switch (term.operator()) {
+            case PLUS, MINUS -> term.arguments().stream().anyMatch(this::isTick);
+            case CONDITIONAL -> casesOf(term).anyMatch(this::isTick);
+            case FUNCTION -> !isConstant(term) && vocabulary.holdsTicks(fieldOf(term));
+            default -> false;
+        };
+    }
+
+    private boolean isDifferenceOfTicks(Term term) {
+        return term.is(Operator.MINUS) && term.arguments().stream().allMatch(this::isTick);
+    }
+
+    /// Returns true for a term that depends only on the bounds.
+    private static boolean isConstant(Term term) {
+        return term.isClosed()
+                && !term.anySubterm(it ->
+                        it.is(Operator.FUNCTION) && !it.name().startsWith(StatePaths.ofBound("")));
+    }
+
+    private List<Expression> durations() {
+        return tickOffsets.stream()
+                .map(it -> it.isNumber() ? Term.number(Math.abs(it.value())) : it)
+                .flatMap(it -> expressionOf(it).stream())
+                .distinct()
+                .toList();
+    }
+
     private static Stream<Term> casesOf(Term term) {
         return term.is(Operator.CONDITIONAL)
                 ? term.arguments().stream().skip(1).flatMap(CodeAnalysis::casesOf)
@@ -112,6 +150,9 @@ final class CodeAnalysis {
 
     /// Returns the last field of a function's path, which may be followed by `.length`.
     private static String fieldOf(Term term) {
+        if (term.name().startsWith(SymbolicClocks.pathOf(""))) {
+            return "tick";
+        }
         return term.name()
                 .replaceFirst("\\.(each|values)$", "")
                 .replaceFirst(".*[.!](?!length$)", "");
@@ -209,7 +250,8 @@ final class CodeAnalysis {
                         orderedFields,
                         steps.countedMessages(),
                         steps.broadcastMessages(),
-                        table.keepsCopies());
+                        table.keepsCopies(),
+                        table.hasClocks() ? durations() : List.of());
         for (var role : roles) {
             var sort = table.sortOf(role.stateClass());
             hints.thresholds().put(sort, thresholdsOf(role, examples));

@@ -61,7 +61,7 @@ record LemmaFormula(Lemma lemma, TransitionSystem system) implements Property {
     private Term formulaOf(Condition condition, List<Value> tuple, SymbolicState state) {
         return switch (condition) {
             case Atom(var predicate, var truth) ->
-                    Terms.equal(valueOf(predicate, tuple).condition(), Terms.truth(truth));
+                    Terms.equal(valueOf(predicate, tuple, state).condition(), Terms.truth(truth));
             case Not(var operand) -> Terms.not(formulaOf(operand, tuple, state));
             case Junction(var isConjunction, var operands) -> {
                 var result = Terms.truth(isConjunction);
@@ -86,23 +86,25 @@ record LemmaFormula(Lemma lemma, TransitionSystem system) implements Property {
                 var hosts = rangeOf(member, tuple, state);
                 yield threshold.isEmpty()
                         ? hosts.allMatch(test)
-                        : reaches(hosts.count(test), threshold.get());
+                        : reaches(hosts.count(test), threshold.get(), state);
             }
         };
     }
 
-    private Term reaches(Term count, Threshold threshold) {
+    private Term reaches(Term count, Threshold threshold, SymbolicState state) {
         var scaled =
                 threshold.factor() == 1
                         ? count
                         : Terms.times(Term.number(threshold.factor()), count);
-        var limit = valueOf(threshold.limit(), List.of()).term();
+        var limit = valueOf(threshold.limit(), List.of(), state).term();
         return threshold.isStrict() ? Terms.less(limit, scaled) : Terms.atMost(limit, scaled);
     }
 
     private SymbolicCollection rangeOf(Variable variable, List<Value> tuple, SymbolicState state) {
         if (variable.collection().isPresent()) {
-            return keysOf(variable.collection().get(), valueOf(variable.collection().get(), tuple));
+            return keysOf(
+                    variable.collection().get(),
+                    valueOf(variable.collection().get(), tuple, state));
         }
         var type = variable.sort().type();
         return switch (variable.sort().kind()) {
@@ -123,8 +125,8 @@ record LemmaFormula(Lemma lemma, TransitionSystem system) implements Property {
                 : value.elements();
     }
 
-    private Value valueOf(Expression term, List<Value> tuple) {
-        var operands = Values.map(term.operands(), it -> valueOf(it, tuple));
+    private Value valueOf(Expression term, List<Value> tuple, SymbolicState state) {
+        var operands = Values.map(term.operands(), it -> valueOf(it, tuple, state));
         if (operands.contains(Value.Marker.UNDEFINED)) {
             return Value.Marker.UNDEFINED;
         }
@@ -135,6 +137,8 @@ record LemmaFormula(Lemma lemma, TransitionSystem system) implements Property {
                             term.rawType() == int.class
                                     ? (Object) (int) constant.number()
                                     : constant.object());
+            case Expression.Field _ when term.is(Operation.CLOCK) ->
+                    Value.of(system.tickOf(state, operands.getFirst().field(0)));
             case Expression.Field field -> operands.getFirst().field(field.index());
             case HelperMethod helper ->
                     system.evaluator()

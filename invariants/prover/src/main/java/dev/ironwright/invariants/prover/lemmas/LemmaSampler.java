@@ -4,6 +4,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.induction.budget.Work;
 import dev.ironwright.invariants.induction.learner.Datum;
 import dev.ironwright.invariants.induction.learner.State;
+import dev.ironwright.invariants.prover.system.AssumedSkew;
 import dev.ironwright.invariants.prover.validation.ModelSizes.SizedInstance;
 import dev.ironwright.invariants.prover.validation.Samples;
 import dev.ironwright.protocols.Values;
@@ -44,7 +45,7 @@ final class LemmaSampler {
         this.onViolation = onViolation;
         table = new StateTable(problem.system());
         random = new SplittableRandom(problem.seed());
-        walks = new Walks(table, random);
+        walks = new Walks(table, random, AssumedSkew.of(problem.system()).isPresent());
         sizes = SampleSizes.of(problem.sizes(), problem.system().layout().roles(), random);
         var minimal = problem.sizes().minimal();
         rareStates = new RareStates(table.sorts(), problem.system().model());
@@ -122,8 +123,9 @@ final class LemmaSampler {
             if (!test.test(state)) {
                 onViolation.accept(size);
                 throw new SearchFailedException(
-                        "a claim is false in a random execution that ignores constraints, fault"
-                                + " budgets and the order of packets, with "
+                        "a claim is false in a random execution that ignores "
+                                + (table.hasClocks() ? "the last tick, " : "")
+                                + "constraints, fault budgets and the order of packets, with "
                                 + size.description());
             }
         }

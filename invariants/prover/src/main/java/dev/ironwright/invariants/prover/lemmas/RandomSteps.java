@@ -132,13 +132,14 @@ final class RandomSteps {
             Faults.Crashes<Object> crashes = (Faults.Crashes) any(faults.crashes());
             var role = table.sortOf(crashes.state());
             if (crashes.most() > 0 && state.membersOf(role).length > 0) {
-                var host = (At) any(Arrays.asList(state.membersOf(role))).object();
+                var crashing = any(Arrays.asList(state.membersOf(role)));
+                var host = (At) crashing.object();
                 var next =
                         crashes.choices()
                                 .map(it -> any(it.apply(host.state())))
                                 .orElseGet(() -> crashes.survives().apply(host.state()));
                 StateTable.replace(
-                        members, role, host.id().index(), table.datumOf(new At<>(host.id(), next)));
+                        members, role, host.id().index(), table.withState(crashing, next));
             }
         } else if (sort.isPacket() && table.keepsCopies() && state.membersOf(sort).length > 0) {
             var packet = any(Arrays.asList(state.membersOf(sort)));
@@ -213,7 +214,7 @@ final class RandomSteps {
     private List<Effect> evaluate(State state, CachedAction cached, List<Datum> read) {
         Work.SAMPLED_SUCCESSOR.charge(4);
         var shared = table.shared().map(it -> state.membersOf(it)[0].object());
-        var action = actionIn(state, cached);
+        var action = actionIn(state, cached, read.getLast());
         if (!(read.getLast().object() instanceof At<?> host)) {
             Outcome<?> outcome =
                     action instanceof ReadHosts reader
@@ -252,7 +253,7 @@ final class RandomSteps {
                             it -> table.datumOf(new Packet<>(host.id(), it.to(), it.message())));
             effects.add(
                     new Effect(
-                            table.datumOf(new At<>(host.id(), move.next())),
+                            table.withState(read.getLast(), move.next()),
                             sent,
                             move.shared().map(table::datumOf)));
             for (int i = 1; i < sent.size(); i++) {
@@ -268,13 +269,16 @@ final class RandomSteps {
         return effects;
     }
 
-    private Action<?> actionIn(State state, CachedAction cached) {
+    private Action<?> actionIn(State state, CachedAction cached, Datum actor) {
         var bound = cached.bound;
+        var action =
+                cached.role.hasClock()
+                        ? RandomTicks.withReading(bound, table.tickOf(actor))
+                        : bound.action();
         return table.shared().isEmpty()
-                ? bound.action()
+                ? action
                 : bound.type()
-                        .withShared(
-                                bound.action(), state.membersOf(table.shared().get())[0].object());
+                        .withShared(action, state.membersOf(table.shared().get())[0].object());
     }
 
     private Hosts hostsReadBy(ReadHosts action, State state) {
@@ -330,7 +334,7 @@ final class RandomSteps {
             var step =
                     new Ghost.HostStep(
                             host.id(),
-                            actionIn(state, action),
+                            actionIn(state, action, effect.host),
                             received,
                             Values.map(effect.sent, it -> (Packet<?>) it.object()));
             var ghost = (Ghost) state.membersOf(table.ghost().get())[0].object();

@@ -11,6 +11,7 @@ import dev.ironwright.invariants.prover.value.OpaqueTypes;
 import dev.ironwright.invariants.prover.value.Role;
 import dev.ironwright.invariants.prover.value.SealedTypes;
 import dev.ironwright.invariants.prover.value.StatePaths;
+import dev.ironwright.invariants.prover.value.SymbolicClocks;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnknownValues;
 import dev.ironwright.invariants.prover.value.Value;
@@ -41,6 +42,9 @@ final class ScopeDomains {
     /// @param length the greatest length of a list
     /// @param isOpen whether to admit all smaller bounds too, and values beyond the sampled ones
     record Extent(int width, int length, boolean isOpen) {}
+
+    /// A clock has more values than a field, so that it can pass the stored deadlines.
+    private static final long CLOCK_WIDTHS = 2;
 
     private static final List<Long> BOOLEANS = List.of(0L, 1L);
 
@@ -82,6 +86,9 @@ final class ScopeDomains {
                         sort.type(),
                         StatePaths.ofState(sort.type()),
                         sort.isHost() ? seen.field(1) : seen);
+            }
+            if (sort.hasClock()) {
+                scalar(SymbolicClocks.pathOf(sort.roleName()), range(CLOCK_WIDTHS * extent.width));
             }
         }
     }

@@ -9,14 +9,18 @@ import dev.ironwright.invariants.induction.learner.Sort;
 import dev.ironwright.invariants.induction.learner.State;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.system.TransitionSystem;
+import dev.ironwright.invariants.prover.validation.CounterexampleReader;
 import dev.ironwright.invariants.prover.validation.ModelSizes.SizedInstance;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,8 +36,10 @@ final class StateTable {
     private final Optional<Sort> shared;
     private final Optional<Sort> ghost;
     private final boolean keepsCopies;
+    private final boolean hasClocks;
 
     StateTable(TransitionSystem system) {
+        hasClocks = system.layout().clocks().isPresent();
         system.messageClasses().forEach(it -> addSort(Sort.Kind.PACKET, it, false));
         system.layout()
                 .roles()
@@ -45,7 +51,8 @@ final class StateTable {
     }
 
     private Sort addSort(Sort.Kind kind, Class<?> type, boolean isSingle) {
-        sorts.add(new Sort(sorts.size(), kind, type, isSingle));
+        sorts.add(
+                new Sort(sorts.size(), kind, type, isSingle, hasClocks && kind == Sort.Kind.HOST));
         sortsByType.put(type, sorts.getLast());
         return sorts.getLast();
     }
@@ -66,6 +73,29 @@ final class StateTable {
         return keepsCopies;
     }
 
+    boolean hasClocks() {
+        return hasClocks;
+    }
+
+    /// Returns the reading of a host's clock, or 0 if the model has none.
+    int tickOf(Datum host) {
+        return hasClocks ? (int) host.part(Sort.CLOCK_PART).number() : 0;
+    }
+
+    Datum withTick(Datum host, int tick) {
+        return hasClocks ? data.withClock(host, tick) : host;
+    }
+
+    /// Returns a host with another state and the same clock.
+    Datum withState(Datum host, Object newState) {
+        return withTick(data.of(new At<>((HostId) host.part(0).object(), newState)), tickOf(host));
+    }
+
+    private Datum hostIn(GlobalState state, At<?> host) {
+        int tick = state.environment().map(it -> it.clock(host.id()).tick()).orElse(0);
+        return withTick(data.of(host), tick);
+    }
+
     Sort sortOf(Class<?> type) {
         return Objects.requireNonNull(sortsByType.get(type));
     }
@@ -84,7 +114,7 @@ final class StateTable {
             members[role.index()] =
                     state.hosts().stream()
                             .filter(it -> role.type().isInstance(it.state()))
-                            .map(data::of)
+                            .map(it -> hostIn(state, it))
                             .toArray(Datum[]::new);
         }
         state.network().forEach(it -> send(members, data.of(it)));
@@ -98,19 +128,28 @@ final class StateTable {
     }
 
     GlobalState decode(State state) {
+        var clocks = new LinkedHashMap<HostId, Clock>();
         var hosts = new ArrayList<At<?>>();
         var packets = new ArrayList<Packet<?>>();
         for (var sort : sorts) {
             for (var member : state.membersOf(sort)) {
                 if (member.object() instanceof At<?> host) {
                     hosts.add(host);
+                    clocks.put(host.id(), new Clock(tickOf(member)));
                 } else if (member.object() instanceof Packet<?> packet) {
                     packets.add(packet);
                 }
             }
         }
         Function<Sort, Object> variables = it -> state.membersOf(it)[0].object();
-        return new GlobalState(hosts, packets, shared.map(variables), ghost.map(variables));
+        return new GlobalState(
+                hosts,
+                packets,
+                shared.map(variables),
+                ghost.map(variables),
+                hasClocks
+                        ? Optional.of(CounterexampleReader.environmentWith(clocks))
+                        : Optional.empty());
     }
 
     Sort sortOfPacket(Datum packet) {

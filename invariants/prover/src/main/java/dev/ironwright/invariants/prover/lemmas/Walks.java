@@ -25,6 +25,7 @@ final class Walks {
     private static final int MAX_SAMPLES = 400_000;
     private static final int MAX_FAILURES = 45;
     private static final int ATTEMPTS_PER_ACTION = 200;
+    private static final int TICKS_PER_FAULT = 3;
 
     /// The instances of an action.
     ///
@@ -35,10 +36,12 @@ final class Walks {
     private final StateTable table;
     private final SplittableRandom random;
     private final RandomSteps steps;
+    private final RandomTicks ticks;
     private final List<State> samples = new ArrayList<>();
     private final Map<Datum, List<ActionGroup>> actionsByBounds = new HashMap<>();
 
-    Walks(StateTable table, SplittableRandom random) {
+    Walks(StateTable table, SplittableRandom random, boolean limitsSkew) {
+        ticks = new RandomTicks(table, random, limitsSkew);
         this.table = table;
         this.random = random;
         steps = new RandomSteps(table, random);
@@ -58,6 +61,7 @@ final class Walks {
                 _ -> {
                     var instancesByType =
                             table.sizeOf(state).instance().actions().stream()
+                                    .filter(RandomTicks::isRepresentative)
                                     .collect(
                                             Collectors.groupingBy(
                                                     Instance.BoundAction::type,
@@ -121,7 +125,7 @@ final class Walks {
         return state;
     }
 
-    /// The last weight is that of faults. Reactions get more, so that protocols make progress.
+    /// The last weight is that of faults and ticks. Reactions get more, so that protocols advance.
     private double[] cumulativeWeights(List<ActionGroup> actions) {
         var weights = new double[actions.size() + 1];
         double total = 0;
@@ -133,7 +137,8 @@ final class Walks {
                                     : random.nextDouble(-3, 0.5));
             weights[i] = total;
         }
-        weights[actions.size()] = total + Math.exp(random.nextDouble(-3, -1));
+        int environmentShare = table.hasClocks() ? 1 + TICKS_PER_FAULT : 1;
+        weights[actions.size()] = total + environmentShare * Math.exp(random.nextDouble(-3, -1));
         return weights;
     }
 
@@ -148,7 +153,8 @@ final class Walks {
     private State attempt(State state, List<ActionGroup> actions, int choice, Delays delays) {
         try {
             if (choice == actions.size()) {
-                return steps.fault(state);
+                boolean isTick = table.hasClocks() && random.nextInt(1 + TICKS_PER_FAULT) > 0;
+                return isTick ? ticks.advance(state) : steps.fault(state);
             }
             var instances = actions.get(choice).instances;
             // Early arguments come first, or else a host would soon jump to the last ballot.

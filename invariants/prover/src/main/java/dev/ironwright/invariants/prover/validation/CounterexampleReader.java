@@ -10,6 +10,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.prover.liveness.SymbolicFairness;
 import dev.ironwright.invariants.prover.logic.Interpretation;
 import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.system.AssumedSkew;
 import dev.ironwright.invariants.prover.system.Property;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.system.SymbolicModel;
@@ -47,6 +48,8 @@ public record CounterexampleReader(
         List<SymbolicClaim> claims,
         Set<Property> premises) {
     private static final int MAX_HOSTS = 64;
+
+    /// The explorer instantiates an action once for each tick.
     private static final int MAX_TICK = 1000;
 
     /// Returns the instance with the bounds of a model, unless it is invalid or too large.
@@ -231,13 +234,18 @@ public record CounterexampleReader(
                         value == Value.Marker.UNDEFINED
                                 ? Optional.empty()
                                 : Optional.of(decoder.decode(value));
-        var noFaults = new Environment.Budget(Map.of(), 0, 0, 0);
         return new GlobalState(
                 hosts,
                 packets,
                 variables.apply(state.shared()),
                 variables.apply(state.ghost()),
-                Optional.of(new Environment(noFaults, Set.of(), Set.of(), clocksOf(solution))));
+                model.system().layout().clocks().map(_ -> environmentWith(clocksOf(solution))));
+    }
+
+    /// Returns an environment that has only the part which a proof reads.
+    public static Environment environmentWith(Map<HostId, Clock> clocks) {
+        var noFaults = new Environment.Budget(Map.of(), 0, 0, 0);
+        return new Environment(noFaults, Set.of(), Set.of(), clocks);
     }
 
     private Map<HostId, Clock> clocksOf(Interpretation solution) {
@@ -257,15 +265,13 @@ public record CounterexampleReader(
 
     /// A counterexample may lie beyond the last tick.
     private Instance instanceOf(ModelSizes.SizedInstance size, Interpretation solution) {
-        boolean limitsSkew =
-                model.system().layout().clocks().flatMap(it -> it.maxSkew()).isPresent();
-        return clocksOf(solution).values().stream()
-                .map(Clock::tick)
-                .max(Integer::compare)
-                .map(it ->
-                        limitsSkew
-                                ? size.instance().withClocksTo(it + 1)
-                                : size.instance().withClocks(it + 1, it + 1))
-                .orElse(size.instance());
+        var latestTick = clocksOf(solution).values().stream().mapToInt(Clock::tick).max();
+        if (latestTick.isEmpty()) {
+            return size.instance();
+        }
+        int lastTick = latestTick.getAsInt() + 1;
+        return AssumedSkew.of(model.system()).isPresent()
+                ? size.instance().withClocksTo(lastTick)
+                : size.instance().withClocks(lastTick, lastTick);
     }
 }
