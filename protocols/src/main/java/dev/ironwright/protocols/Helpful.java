@@ -10,9 +10,12 @@ import java.lang.annotation.Target;
 /// On the claim, it names an action, which the claim's first host of that role takes. On a boolean
 /// method with one [Packet] parameter, it selects the packets of which any one suffices when it is
 /// delivered.
+///
+/// `@Helpful(Clock.class)` names a tick of the claim's first [At] or [HostId] component. A [Rank]
+/// method then returns the ticks that are left.
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Helpful {
-    /// The action, if this annotation is on the claim.
+    /// The action or [Clock], if this annotation is on the claim.
     Class<?> value() default void.class;
 }

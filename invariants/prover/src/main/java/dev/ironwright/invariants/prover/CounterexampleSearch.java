@@ -159,7 +159,7 @@ final class CounterexampleSearch {
             int maxInstances,
             Function<ModelSizes.SizedInstance, Optional<ProofOutcome>> search) {
         return sizes.stream()
-                .filter(size -> !size.hasManyClocks())
+                .filter(size -> !modelSizes.hasTooManyClocks(size))
                 .limit(maxInstances)
                 .takeWhile(_ -> !budget.isExhausted())
                 .flatMap(size -> search.apply(size).stream())

@@ -16,10 +16,10 @@ import java.util.function.Consumer;
 record ShortLassoSearch(ModelSizes sizes, TimeBudget budget, Consumer<String> progressListener) {
     private static final int MAX_DEPTH = 256;
 
-    /// Returns empty if the bounds disable the claim, or the time is up.
+    /// Returns empty if the bounds disable the claim or have too many clocks, or the time is up.
     Optional<LivenessReport> run(ClaimType claim, ModelSizes.SizedInstance size, long maxStates) {
         if (!size.instance().model().claims().contains(claim)
-                || size.hasManyClocks()
+                || sizes.hasTooManyClocks(size)
                 || budget.isExhausted()) {
             return Optional.empty();
         }

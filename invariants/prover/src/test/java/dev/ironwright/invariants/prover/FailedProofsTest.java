@@ -141,7 +141,11 @@ class FailedProofsTest {
                         MODEL,
                         "CONDITION",
                         "(bounds.key & 1) == 1 && self.votes.stream().sorted().count() > 0");
-        source = edited(source, "new Setup()", "new Setup().clocks(1)");
+        source =
+                edited(
+                        source,
+                        "new Setup()",
+                        "new Setup().faults(new Faults().drops(new Faults().drops()))");
         source =
                 edited(
                         source,
@@ -160,7 +164,7 @@ class FailedProofsTest {
                         .sorted();
         assertEquals(
                 List.of(
-                        "15 the setting Setup.clocks",
+                        "15 the method Faults.drops",
                         "20 a hash code",
                         "20 a while loop that does not count by one up to a limit",
                         "27 the bit operation \"and\"",

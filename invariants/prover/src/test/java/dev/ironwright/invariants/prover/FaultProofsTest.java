@@ -144,7 +144,7 @@ class FaultProofsTest {
                 """;
         var outcome = prove(withMembers(VOTING, claim)).outcome();
         assertEquals(
-                "an Environment component",
+                "an Environment component in a model without clocks",
                 assertInstanceOf(ProofOutcome.Unsupported.class, outcome).construct());
     }
 

@@ -260,10 +260,9 @@ class ProverTest {
     }
 
     @Test
-    void clocksAreUnsupported() {
+    void unreadClocksDoNotAffectAProof() {
         var source = edited(TOKEN_RING, "Network.UNORDERED)", "Network.UNORDERED).clocks(2)");
-        var outcome = assertInstanceOf(ProofOutcome.Unsupported.class, prove(source).outcome());
-        assertEquals("the setting Setup.clocks", outcome.construct());
+        assertProved(prove(source));
     }
 
     @Test

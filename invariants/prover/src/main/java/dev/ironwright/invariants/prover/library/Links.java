@@ -14,11 +14,11 @@ public final class Links {
         }
         var host = call.arguments().size() == 2 ? call.argument(1) : Value.Marker.UNDEFINED;
         var helper =
-                call.name().equals("by")
-                        ? action(call.argument(0).payloadAs(Class.class), host)
-                        : call.name().equals("within")
-                                ? time(call.argument(0), host)
-                                : delivery(call.argument(0));
+                switch (call.name()) {
+                    case "by" -> action(call.argument(0).payloadAs(Class.class), host);
+                    case "within" -> time(call.argument(0), host);
+                    default -> delivery(call.argument(0));
+                };
         return Value.composite(Link.class, Value.Marker.TEXT, receiver.field(1), helper);
     }
 

@@ -43,6 +43,11 @@ record AssumedConstraints(TransitionSystem system, List<Class<?>> types) {
         return new AssumedConstraints(system, types);
     }
 
+    /// Returns true if a constraint may exclude a tick. Step constraints apply only to actions.
+    boolean mayStopClocks() {
+        return types.stream().anyMatch(Constraint.class::isAssignableFrom);
+    }
+
     /// Returns true only if no constraint excludes a step from this state.
     Term allow(SymbolicState state, SymbolicStep step) {
         var conditions = new ArrayList<Term>();

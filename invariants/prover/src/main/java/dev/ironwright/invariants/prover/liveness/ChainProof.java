@@ -12,18 +12,17 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.solver.ObligationSolver.Effort;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.invariants.prover.system.SymbolicStep;
-import dev.ironwright.invariants.prover.value.Choices;
 import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.Value;
-import dev.ironwright.protocols.Link;
 import dev.ironwright.protocols.Values;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -33,6 +32,13 @@ import java.util.function.UnaryOperator;
 record ChainProof(Queries queries, SymbolicFairness fairness, List<String> exampleLinks) {
     private static final Term POSITION = Term.function("link!position", false, List.of());
     private static final Term NEXT = Terms.plus(POSITION, Terms.ONE);
+    private static final String ADVICE =
+            "If such a state is unreachable, a lemma is missing. Otherwise correct the links or the"
+                + " fairness.";
+    private static final String LATE_ADVICE =
+            "If such a state is unreachable, a lemma is missing. If the link waits for a stored"
+                + " tick, add a @Rank method that returns the ticks that are left. Otherwise raise"
+                + " its limit.";
 
     LivenessResult prove() {
         var claim = queries.claim();
@@ -53,21 +59,23 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
                                         || (it.kind() == FairStep.Kind.HOST
                                                 && !it.isConditional()
                                                 && !it.call().name().endsWith("OneOf")));
-        var violations = violations(link, helpers);
-        for (var violation : violations.entrySet()) {
-            var query = and(isCurrent, violation.getValue());
-            if (!queries.refutes(
-                    "it is false that " + violation.getKey(), Effort.FULL, () -> query)) {
-                return new LivenessResult.Open(
-                        "it was not excluded that " + violation.getKey(),
-                        "If such a state is unreachable, a lemma is missing. Otherwise correct the"
-                                + " links or the fairness.",
-                        queries.formulasOf(List.of(), query),
-                        false);
-            }
+        var timed = new TimedLink(queries, link.field(2), this::isCurrent);
+        var advice = timed.mayBeTimed() ? ADVICE + " " + SymbolicFairness.TICKING_RULE : ADVICE;
+        var failure =
+                firstOpen(violations(link, timed, helpers), advice)
+                        .or(() ->
+                                firstOpen(
+                                        Map.of("a timed link is late", timed.mayBeLate()),
+                                        LATE_ADVICE));
+        if (failure.isPresent()) {
+            return failure.get();
         }
-
-        var used = Values.filter(helpers, it -> !isHelpEnabled(link, it).isFalse());
+        var used = new LinkedHashSet<String>();
+        Values.filter(helpers, it -> !isHelpEnabled(link, it).isFalse())
+                .forEach(it -> used.add(it.fairness()));
+        if (timed.mayBeTimed()) {
+            used.add(SymbolicFairness.FAIR_CLOCKS);
+        }
         boolean isEntered =
                 queries.refutes(
                         "every initial state is in the chain",
@@ -77,15 +85,12 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
                                         .anyInitialState(it -> not(hasReached(Terms.ZERO, it))));
         var rule =
                 "Rank: the position in the chain. No step goes back or leaves it. The helpful step"
-                        + " of each link is fair, stays enabled, and advances.";
+                        + " of each link is fair, stays enabled, and advances."
+                        + (timed.mayBeTimed() ? " A timed link is left within its limit." : "");
         return new LivenessResult.Proved(
                 claim,
                 Values.prepend(rule, exampleLinks),
-                Values.concat(
-                        used.stream().map(FairStep::fairness).distinct().toList(),
-                        isTimed(link, (_, _) -> Terms.TRUE).isFalse()
-                                ? List.of()
-                                : List.of("fair clocks")),
+                List.copyOf(used),
                 isEntered
                         ? List.of()
                         : List.of(
@@ -93,7 +98,24 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
                                         + " may start outside the chain and never enter it."));
     }
 
-    private Map<String, Term> violations(Value link, List<FairStep> helpers) {
+    private Optional<LivenessResult> firstOpen(Map<String, Term> violations, String advice) {
+        var isCurrent = isCurrent(queries.state());
+        for (var violation : violations.entrySet()) {
+            var query = and(isCurrent, violation.getValue());
+            if (!queries.refutes(
+                    "it is false that " + violation.getKey(), Effort.FULL, () -> query)) {
+                return Optional.of(
+                        new LivenessResult.Open(
+                                "it was not excluded that " + violation.getKey(),
+                                advice,
+                                queries.formulasOf(List.of(), query),
+                                false));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Map<String, Term> violations(Value link, TimedLink timed, List<FairStep> helpers) {
         var state = queries.state();
         var violations = new LinkedHashMap<String, Term>();
         var otherLinks = queries.claim().links(queries.system().arbitraryState("other!", Map.of()));
@@ -133,13 +155,7 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
                 "a helpful step is unfair or disabled",
                 and(
                         not(or(Values.map(helpers, it -> isHelpEnabled(link, it)))),
-                        not(isTimed(link, (_, host) -> fairness.keepsTicking(host)))));
-        // A packet of the tuple was in flight at the start, and only this network keeps it.
-        var wasSent =
-                queries.system().layout().network().consumes()
-                        ? Terms.TRUE
-                        : queries.claim().arePacketsInFlight(state);
-        violations.put("a timed link is late", and(wasSent, isTimed(link, this::mayBeLate)));
+                        not(timed.ticksAgain(fairness))));
         return violations;
     }
 
@@ -149,38 +165,6 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
                 Terms.below(POSITION, links.size()),
                 links.elementAt(POSITION).field(1).condition(),
                 not(hasReached(NEXT, state)));
-    }
-
-    private static Term isTimed(Value link, BiFunction<Term, Value, Term> condition) {
-        return Choices.alternativesOf(link.field(2))
-                .anyMatch(it ->
-                        it instanceof Value.Composite helper
-                                        && helper.type() == Link.Helper.Pass.class
-                                ? condition.apply(helper.field(0).term(), helper.field(1))
-                                : Terms.FALSE);
-    }
-
-    /// As in the checker, the tick that leaves a link counts. A rank states the ticks that are left.
-    /// Without one, the link's condition must limit the clock, whatever the rest of the state is.
-    private Term mayBeLate(Term limit, Value host) {
-        var system = queries.system();
-        var claim = queries.claim();
-        var now = system.tickOf(queries.state(), host);
-        var ranks = Values.filter(claim.rankMethods(), it -> it.getParameterCount() == 0);
-        if (ranks.isEmpty()) {
-            var later = system.arbitraryState("later!", Map.of());
-            return and(
-                    isCurrent(later), atMost(Terms.plus(now, limit), system.tickOf(later, host)));
-        }
-        Function<SymbolicState, Term> end =
-                at -> Terms.plus(system.tickOf(at, host), claim.rank(at, ranks.getFirst()));
-        var due = end.apply(queries.state());
-        Function<SymbolicStep, Term> postpones =
-                step -> and(isCurrent(step.after()), Terms.less(due, end.apply(step.after())));
-        return or(
-                atMost(due, now),
-                Terms.less(Terms.plus(now, limit), due),
-                or(Values.map(system.stepNames(), it -> queries.anyStep(it, postpones))));
     }
 
     /// A weakly fair step must be enabled throughout its link, so not even a passing fault may stop it.

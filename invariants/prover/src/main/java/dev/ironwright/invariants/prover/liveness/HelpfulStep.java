@@ -1,7 +1,9 @@
 package dev.ironwright.invariants.prover.liveness;
 
 import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Helpful;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;
@@ -32,6 +34,36 @@ public sealed interface HelpfulStep {
         return claim.record().isAnnotationPresent(Helpful.class) || !selectorsOf(claim).isEmpty();
     }
 
+    /// Returns true for `@Helpful(Clock.class)`.
+    static boolean isTickOf(ClaimType claim) {
+        var annotation = claim.record().getAnnotation(Helpful.class);
+        return annotation != null && annotation.value() == Clock.class;
+    }
+
+    /// Returns the host whose tick is helpful: the first `At` or `HostId` component.
+    ///
+    /// @throws MistakeException if there is none
+    static Value tickingHostOf(TemporalClaim claim) {
+        assert isTickOf(claim.type());
+        requireOneAnnotation(claim);
+        return claim.constants().values().stream()
+                .filter(it -> it instanceof Value.Composite id && id.type() == HostId.class)
+                .findFirst()
+                .orElseThrow(() ->
+                        malformed(
+                                claim,
+                                "has no host whose clock ticks",
+                                "Add a component of type At or HostId for that host."));
+    }
+
+    private static void requireOneAnnotation(TemporalClaim claim) {
+        boolean isOnClaim = claim.type().record().isAnnotationPresent(Helpful.class);
+        if (selectorsOf(claim.type()).size() + (isOnClaim ? 1 : 0) > 1) {
+            throw malformed(
+                    claim, "is repeated", "Name one step, and split the claim into lemmas.");
+        }
+    }
+
     private static List<Method> selectorsOf(ClaimType claim) {
         return Values.filter(
                 List.of(claim.record().getDeclaredMethods()),
@@ -46,9 +78,12 @@ public sealed interface HelpfulStep {
         assert isDeclaredBy(claim.type());
         var annotation = claim.type().record().getAnnotation(Helpful.class);
         var selectors = selectorsOf(claim.type());
-        if (selectors.size() + (annotation == null ? 0 : 1) > 1) {
+        requireOneAnnotation(claim);
+        if (isTickOf(claim.type())) {
             throw malformed(
-                    claim, "is repeated", "Name one step, and split the claim into lemmas.");
+                    claim,
+                    "names Clock, but a tick cannot meet a deadline",
+                    "Name the action or the packets that do the work.");
         }
         if (annotation == null) {
             return ofPacket(claim, selectors.getFirst(), fairness);

@@ -20,7 +20,8 @@ public record AssumedSkew(Optional<String> expression) {
 
     /// Returns the assumption as a sentence.
     public String describe() {
-        return "The skew between any two clocks, in ticks, is at most %s, even during a crash."
-                .formatted(expression.orElse("the second argument of Setup.clocks"));
+        var limit = expression.map(it -> it.equals("1") ? "1 tick" : "`" + it + "` ticks");
+        return "Any two clocks differ by at most %s, even during a crash."
+                .formatted(limit.orElse("the skew of the setup"));
     }
 }

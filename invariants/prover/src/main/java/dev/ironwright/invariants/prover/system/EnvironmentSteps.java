@@ -6,7 +6,6 @@ import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Role;
-import dev.ironwright.invariants.prover.value.SymbolicClocks;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicFaults.RoleCrashes;
 import dev.ironwright.invariants.prover.value.Value;
@@ -123,19 +122,9 @@ public final class EnvironmentSteps {
 
     private static SymbolicCollection tickSuccessors(Layout layout, SymbolicState state) {
         var clocks = state.clocks();
-        var last = layout.clocks().orElseThrow().lastTick();
         var successors = SymbolicCollection.EMPTY;
         for (var role : layout.roles()) {
-            var ticking =
-                    role.hosts()
-                            .filter(host -> {
-                                var next = Terms.plus(clocks.of(role, host), Terms.ONE);
-                                return Terms.and(
-                                        Terms.or(
-                                                SymbolicClocks.IS_ENDLESS,
-                                                Terms.atMost(next, last)),
-                                        clocks.allow(layout, next));
-                            });
+            var ticking = role.hosts().filter(host -> clocks.canTick(layout, role, host));
             successors =
                     successors.concat(
                             ticking.map(

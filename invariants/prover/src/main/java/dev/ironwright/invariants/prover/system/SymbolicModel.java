@@ -64,15 +64,16 @@ public record SymbolicModel(
                             layout.roles()
                                     .forEach(role ->
                                             assumptions.add(Terms.atMost(Terms.ZERO, role.size())));
-                            // The constructor of Faults rejects a negative skew.
-                            layout.clocks()
-                                    .flatMap(SymbolicClocks.Limits::maxSkew)
-                                    .ifPresent(it -> assumptions.add(Terms.atMost(Terms.ZERO, it)));
                             var checks =
-                                    Values.concat(
+                                    new ArrayList<>(
                                             describeChecks(
-                                                    evaluator, model, bounds, setup.failure()),
-                                            describeNoPartitions(model, isRejected));
+                                                    evaluator, model, bounds, setup.failure()));
+                            checks.addAll(describeNoPartitions(model, isRejected));
+                            layout.clocks()
+                                    .ifPresent(it -> {
+                                        assumptions.add(it.hasValidSkew());
+                                        checks.addAll(describeValidSkew(model, it));
+                                    });
                             var system =
                                     new TransitionSystem(
                                             evaluator,
@@ -106,6 +107,11 @@ public record SymbolicModel(
     private static List<String> describeNoPartitions(Model model, Term isRejected) {
         return new BoundsConditions(model.bounds())
                 .describe(Terms.not(isRejected), "bounds that allow no partition");
+    }
+
+    private static List<String> describeValidSkew(Model model, SymbolicClocks.Limits limits) {
+        return new BoundsConditions(model.bounds())
+                .describe(limits.hasValidSkew(), "bounds whose skew is not negative");
     }
 
     /// A library call may also reject bounds. That is not assumed, but it limits the theorem too.

@@ -19,10 +19,31 @@ public record SymbolicClocks(BiFunction<Role, Term, Term> ticks) {
     /// The arguments of `Setup.clocks`.
     ///
     /// @param maxSkew is empty for `clocks(last)`, whose skew only the last tick limits
-    public record Limits(Term lastTick, Optional<Term> maxSkew) {}
+    public record Limits(Term lastTick, Optional<Term> maxSkew) {
+        /// `clocks(last)` is short for `clocks(last, last)`. Two constants, which may be fixed
+        /// bounds, can be equal by accident.
+        public static Limits of(Term lastTick, Term maxSkew) {
+            boolean isUnlimited = maxSkew.equals(lastTick) && !maxSkew.isNumber();
+            return new Limits(lastTick, isUnlimited ? Optional.empty() : Optional.of(maxSkew));
+        }
+
+        /// Returns the condition that the constructor of `Faults` accepts the skew.
+        public Term hasValidSkew() {
+            return maxSkew.map(it -> Terms.atMost(Terms.ZERO, it)).orElse(Terms.TRUE);
+        }
+
+        /// Returns the condition that the skew lets the slowest clock tick.
+        public Term allowTicks() {
+            return maxSkew.map(it -> Terms.atMost(Terms.ONE, it)).orElse(Terms.TRUE);
+        }
+    }
 
     /// An `Environment`, of which a claim may read only the clocks.
     public record View(Layout layout, SymbolicClocks clocks) {
+        public static final String REMEDY =
+                "A proof can read only the clocks of an Environment. Record crashes in the host's"
+                    + " state, or leave this claim to a check.";
+
         /// Returns a host's reading, or 0 if there is no such host.
         public Term tickOf(Value host) {
             var tick = Terms.ZERO;
@@ -39,6 +60,10 @@ public record SymbolicClocks(BiFunction<Role, Term, Term> ticks) {
 
         public Value clockOf(Value host) {
             return Choices.mapAlternatives(host, it -> reading(tickOf(it)));
+        }
+
+        public SymbolicMap clocksByHost() {
+            return new SymbolicMap(layout.hosts().toSet(), this::clockOf);
         }
     }
 
@@ -68,12 +93,28 @@ public record SymbolicClocks(BiFunction<Role, Term, Term> ticks) {
     }
 
     /// Returns the condition that a reading is within the skew of the slowest clock.
-    public Term allow(Layout layout, Term tick) {
+    private Term isWithinSkew(Layout layout, Term tick) {
         return layout.clocks()
                 .flatMap(Limits::maxSkew)
                 .map(skew ->
                         all(layout).allMatch(it -> Terms.atMost(tick, Terms.plus(it.term(), skew))))
                 .orElse(Terms.TRUE);
+    }
+
+    /// Returns the checker's guard of a tick, which ignores crashes and partitions.
+    public Term canTick(Layout layout, Role role, Value host) {
+        var nextTick = Terms.plus(of(role, host), Terms.ONE);
+        var isWithinLastTick = Terms.atMost(nextTick, layout.clocks().orElseThrow().lastTick());
+        return Terms.and(Terms.or(IS_ENDLESS, isWithinLastTick), isWithinSkew(layout, nextTick));
+    }
+
+    /// Returns the condition that no clock is negative, or too far ahead of another.
+    public Term areValid(Layout layout) {
+        return all(layout)
+                .allMatch(it ->
+                        Terms.and(
+                                Terms.atMost(Terms.ZERO, it.term()),
+                                isWithinSkew(layout, it.term())));
     }
 
     public SymbolicClocks afterTick(Role tickingRole, Value host) {
