@@ -21,12 +21,14 @@ import dev.ironwright.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,11 +37,12 @@ class RandomLivenessProofsTest {
     private static final int MAX_HOSTS = 3;
     private static final int MAX_STATES = 3000;
     private static final int BATCH_SIZE = 50;
+    private static final int MODELS_PER_CLOCK_RULE = 40;
 
     @Tag("integration")
     @Test
     void noFalseClaimOfAFewModelsIsProved() {
-        assertEquals(5, compare(0, 5).size());
+        assertEquals(5, compare(RandomLiveSource::of, 0, 5).size());
     }
 
     /// A share consists of whole batches, because each batch must reach several outcomes.
@@ -51,7 +54,7 @@ class RandomLivenessProofsTest {
     @ParameterizedTest
     @MethodSource("batches")
     void noFalseClaimOfManyModelsIsProved(int batch) {
-        var counts = compare(batch * BATCH_SIZE, BATCH_SIZE);
+        var counts = compare(RandomLiveSource::of, batch * BATCH_SIZE, BATCH_SIZE);
         System.out.println("batch " + batch + ": " + counts);
         assertTrue(counts.containsAll(List.of("false", "proved")), counts::toString);
     }
@@ -80,6 +83,28 @@ class RandomLivenessProofsTest {
                                 "proved from lemmas",
                                 "proved under assumptions")),
                 counts::toString);
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @EnumSource
+    void noFalseClaimOfAModelWithClocksIsProved(RandomClockSource.Rule rule) {
+        assertEquals(1, compare(seed -> RandomClockSource.livenessOf(rule, seed), 0, 1).size());
+    }
+
+    static Stream<RandomClockSource.Rule> clockRules() {
+        var rules = RandomClockSource.Rule.values();
+        return Seeds.share(0, rules.length).mapToObj(i -> rules[i]);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("clockRules")
+    void noFalseClaimOfManyModelsWithClocksIsProved(RandomClockSource.Rule rule) {
+        var counts =
+                compare(seed -> RandomClockSource.livenessOf(rule, seed), 0, MODELS_PER_CLOCK_RULE);
+        System.out.println(rule + ": " + counts);
+        assertTrue(counts.containsAll(List.of("false", "proved")), counts::toString);
     }
 
     /// Compares each claim whose proof, and those of its lemmas, left nothing open.
@@ -128,10 +153,10 @@ class RandomLivenessProofsTest {
         return report;
     }
 
-    private static Multiset<String> compare(int first, int count) {
+    private static Multiset<String> compare(LongFunction<String> generator, int first, int count) {
         var counts = TreeMultiset.<String>create();
         for (int i = first; i < first + count; i++) {
-            var source = RandomLiveSource.of(Seeds.of(i));
+            var source = generator.apply(Seeds.of(i));
             var context = "seed " + Seeds.of(i) + "\n" + source;
             var model = TestModels.load(source);
             var report = prove(model, context);

@@ -1,12 +1,17 @@
 package dev.ironwright.invariants.prover;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.Checker;
+import dev.ironwright.protocols.StepInvariant;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.testing.Seeds;
 
@@ -25,6 +30,7 @@ class RandomProofsTest {
     private static final int MAX_NODES = 3;
     private static final int MAX_STATES = 2000;
     private static final int GROUP_COUNT = 4;
+    private static final int CLOCK_MODELS_PER_GROUP = 6;
 
     /// The numbers of lemmas that were proved, and that the solver had to reject.
     private record LemmaCounts(long proved, long rejectedBySolver) {}
@@ -53,6 +59,67 @@ class RandomProofsTest {
         assertTrue(counts.rejectedBySolver > lemmaCount / 8, counts::toString);
     }
 
+    @Tag("integration")
+    @Test
+    void provedLemmasHoldInARandomModelWithClocks() {
+        assertEquals(RandomProvableSource.LEMMA_COUNT, checkClockModels(0, 1).size());
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("groups")
+    void provedLemmasHoldInManyRandomModelsWithClocks(int group) {
+        var counts = checkClockModels(group * CLOCK_MODELS_PER_GROUP, CLOCK_MODELS_PER_GROUP);
+        System.out.println("clock group " + group + ": " + counts);
+        assertTrue(
+                counts.containsAll(List.of("proved", "false, but not in a sample")),
+                counts::toString);
+    }
+
+    private static Multiset<String> checkClockModels(int firstModel, int modelCount) {
+        var counts = TreeMultiset.<String>create();
+        for (int i = firstModel; i < firstModel + modelCount; i++) {
+            var source = RandomClockSource.safetyOf(Seeds.of(i));
+            var context = "seed " + Seeds.of(i) + "\n" + source;
+            var model = TestModels.load(source);
+            var report = proveAndCheck(model, "Trivial", context);
+            for (int lemma = 0; lemma < RandomProvableSource.LEMMA_COUNT; lemma++) {
+                var name = "Lemma" + lemma;
+                boolean isOfSteps = model.model().claim(name).orElseThrow().is(StepInvariant.class);
+                if (isOfSteps
+                        ? proveAndCheck(model, name, context).isProved()
+                        : report.provedClaims().contains(name)) {
+                    counts.add("proved");
+                } else if (check(model, List.of(name), 2) instanceof Verdict.Violated) {
+                    counts.add(
+                            isOfSteps || report.isKnownToBeFalse(name)
+                                    ? "false"
+                                    : "false, but not in a sample");
+                } else {
+                    counts.add("open");
+                }
+            }
+        }
+        return counts;
+    }
+
+    /// Attempts a claim with all lemmas, and checks those that are proved.
+    private static ProofReport proveAndCheck(Loaded model, String claim, String context) {
+        var request =
+                ProofRequest.DEFAULT.withProperties(List.of(claim)).withCounterexampleSearch(false);
+        var report = Prover.prove(model, request, new Control(), _ -> {});
+        assertFalse(
+                report.outcome() instanceof ProofOutcome.Unsupported, report.outcome() + context);
+        var omissionReasons = report.omittedClaims().values();
+        assertFalse(
+                omissionReasons.stream().anyMatch(reason -> reason.startsWith("not supported")),
+                omissionReasons + context);
+        for (int nodeCount = 1; report.isProved() && nodeCount <= MAX_NODES; nodeCount++) {
+            assertNoViolation(model, report.provedClaims(), nodeCount, context);
+        }
+        return report;
+    }
+
     private static LemmaCounts checkModels(int firstModel, int modelCount) {
         long provedCount = 0;
         long rejectedCount = 0;
@@ -60,20 +127,10 @@ class RandomProofsTest {
             var source = RandomProvableSource.of(Seeds.of(i));
             var context = "seed " + Seeds.of(i) + "\n" + source;
             var model = TestModels.load(source);
-            var request =
-                    ProofRequest.DEFAULT
-                            .withProperties(List.of("Trivial"))
-                            .withCounterexampleSearch(false);
-            var report = Prover.prove(model, request, new Control(), _ -> {});
+            var report = proveAndCheck(model, "Trivial", context);
             assertTrue(report.isProved(), report.outcome() + context);
             assertFalse(report.testedContractsOf("NeedsAContract").isEmpty(), context);
             var omissionReasons = report.omittedClaims().values();
-            assertFalse(
-                    omissionReasons.stream().anyMatch(reason -> reason.startsWith("not supported")),
-                    omissionReasons + context);
-            for (int nodeCount = 1; nodeCount <= MAX_NODES; nodeCount++) {
-                assertNoViolation(model, report.provedClaims(), nodeCount, context);
-            }
             provedCount += report.provedClaims().size() - 2;
             rejectedCount +=
                     omissionReasons.stream()
@@ -83,26 +140,24 @@ class RandomProofsTest {
         return new LemmaCounts(provedCount, rejectedCount);
     }
 
-    private static void assertNoViolation(
-            Loaded model, List<String> claimNames, int nodeCount, String context) {
+    private static Verdict check(Loaded model, List<String> claimNames, int nodeCount) {
         var settings =
                 Map.of(
                         "nodes",
                         Integer.toString(nodeCount),
                         "key",
                         Integer.toString(RandomProvableSource.UNSAMPLED_KEY));
-        var verdict =
-                Checker.check(
-                                model.model()
-                                        .within(settings, Optional.empty())
-                                        .claiming(claimNames),
-                                Plan.DEFAULT
-                                        .withWorkers(1)
-                                        .withDeadlock(false)
-                                        .withMaxStates(MAX_STATES),
-                                new Control(),
-                                _ -> {})
-                        .verdict();
+        return Checker.check(
+                        model.model().within(settings, Optional.empty()).claiming(claimNames),
+                        Plan.DEFAULT.withWorkers(1).withDeadlock(false).withMaxStates(MAX_STATES),
+                        new Control(),
+                        _ -> {})
+                .verdict();
+    }
+
+    private static void assertNoViolation(
+            Loaded model, List<String> claimNames, int nodeCount, String context) {
+        var verdict = check(model, claimNames, nodeCount);
         boolean overflows =
                 verdict instanceof Verdict.Failed(var error, var _)
                         && error.what().contains("overflow");
@@ -110,6 +165,6 @@ class RandomProofsTest {
                 verdict instanceof Verdict.Holds
                         || verdict instanceof Verdict.HoldsWithin
                         || overflows,
-                () -> verdict + " with " + settings + ", " + context);
+                () -> verdict + " with " + nodeCount + " nodes, " + context);
     }
 }
