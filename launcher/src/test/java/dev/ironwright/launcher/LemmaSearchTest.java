@@ -75,6 +75,41 @@ class LemmaSearchTest {
         assertTrue(names.stream().anyMatch(it -> it.contains("ChosenKey")), names::toString);
     }
 
+    @Tag("integration")
+    @Test
+    void savedLemmasShiftAClockByAConstant(@TempDir Path folder) throws IOException {
+        var source =
+                """
+                import dev.ironwright.protocols.*;
+                public class Timer implements Protocol<Timer.Bounds> {
+                    record Bounds(@Default("1") @Range(min = 1) int hosts) {}
+                    record Time(long deadline) {}
+                    public Setup setup(Bounds bounds) {
+                        return new Setup().hosts(Time.class, bounds.hosts, _ -> Outcome.to(new Time(0))).clocks(2);
+                    }
+                    record Renew(Clock now) implements HostAction<Time> {
+                        public Outcome<Time> step(Time self, Local at) { return to(new Time(now.tick() + 30)); }
+                    }
+                    record NeverShortened(Change<Time> it) implements StepInvariant {
+                        public boolean holds() { return it.before().deadline <= it.after().deadline; }
+                    }
+                }
+                """;
+        var file = Files.writeString(folder.resolve("Timer.java"), source);
+        var search = Run.of("prove", file.toString(), "--save-lemmas");
+        assertTrue(Files.readString(file).contains(".id()).tick() + 30"), search::out);
+        var proof = Run.of("prove", file.toString(), "--no-lemma-search", "--format", "json");
+        assertEquals("proved", proof.json().get("verdict").getAsString(), proof::out);
+    }
+
+    @Tag("long")
+    @Test
+    void lemmasOfALeaseAreFound() {
+        var run = Run.of("prove", "leader-lease", "--infer", "--format", "json");
+        assertEquals("proved", run.json().get("verdict").getAsString(), run::out);
+        assertTrue(run.json().get("inference").toString().contains("ClockPlusLength"), run::out);
+    }
+
     /// The first bug needs three ballots, and the second lies beyond every sample and scope.
     @Tag("long")
     @ParameterizedTest
