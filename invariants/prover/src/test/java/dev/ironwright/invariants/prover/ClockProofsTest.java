@@ -139,7 +139,7 @@ class ClockProofsTest {
                     setup.clocks(3) ~ time.connects(a.id(), b.id()) ~ Environment.connects
                     setup.clocks(3) ~ isUp(time, a.id()) ~ Environment
                     setup.clocks(3) ~ areAllUp() ~ Environment
-                    setup.clocks(3) ~ time instanceof Environment(var _, var down, var _, var _) && down.isEmpty() ~ Environment
+                    setup.clocks(3) ~ time instanceof Environment(var _, var down, var _, var _) && down.isEmpty() ~ a type test
                     bounds.hosts > 50 ? setup.clocks(3) : setup.clocks(3, 1) ~ true ~ depends on the bounds
                     setup.clocks(3, 1).faults(new Faults(List.of(), 0, 0, 0, Optional.of(new Faults.Clocks(3, 2)))) ~ true ~ Clocks
                     """)
@@ -166,9 +166,9 @@ class ClockProofsTest {
                     public Specified specification() { return new Spec().within(bounds); }
                     public Spec.Time abstraction() { return new Spec.Time(%s * time.clock(HostId.of(Host.class, 0)).tick()); }
                 }
-                """;
-        assertResult(
-                expected, prove(model("setup.clocks(3, 1)", members.formatted(speed)), REQUEST));
+                """
+                        .formatted(speed);
+        assertResult(expected, prove(model("setup.clocks(3, 1)", members), REQUEST));
     }
 
     @Tag("integration")
@@ -196,12 +196,9 @@ class ClockProofsTest {
                     public List<Link> links() { return List.of(link("waits", true).within(%s)); }
                     public boolean reached() { return now(a, time) >= 50; }
                 }
-                """;
-        assertResult(
-                expected,
-                prove(
-                        model("setup.fairClocks()." + settings, members.formatted(arguments)),
-                        REQUEST));
+                """
+                        .formatted(arguments);
+        assertResult(expected, prove(model("setup.fairClocks()." + settings, members), REQUEST));
     }
 
     @Tag("integration")
@@ -222,10 +219,9 @@ class ClockProofsTest {
                     public boolean holds() { return left() == 0; }
                     @Rank int left() { return Math.max(0, 50 - now(a, time)); }
                 }
-                """;
-        assertResult(
-                expected,
-                prove(model("setup.clocks(3)" + settings, claim.formatted(hosts)), REQUEST));
+                """
+                        .formatted(hosts);
+        assertResult(expected, prove(model("setup.clocks(3)" + settings, claim), REQUEST));
     }
 
     @Tag("integration")
@@ -249,8 +245,9 @@ class ClockProofsTest {
                     public boolean pending() { return false; }
                     public long due() { return 1; }
                 }
-                """;
-        var source = model("setup.clocks(3).fairClocks()", members.formatted(header));
+                """
+                        .formatted(header);
+        var source = model("setup.clocks(3).fairClocks()", members);
         var error = assertThrows(MistakeException.class, () -> prove(source, REQUEST));
         assertTrue(error.mistake().what().contains(problem), error::toString);
     }

@@ -34,7 +34,7 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
     private static final Term NEXT = Terms.plus(POSITION, Terms.ONE);
     private static final String ADVICE =
             "If such a state is unreachable, a lemma is missing. Otherwise correct the links or the"
-                + " fairness.";
+                    + " fairness.";
     private static final String LATE_ADVICE =
             "If such a state is unreachable, a lemma is missing. If the link waits for a stored"
                 + " tick, add a @Rank method that returns the ticks that are left. Otherwise raise"
@@ -60,7 +60,7 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
                                                 && !it.isConditional()
                                                 && !it.call().name().endsWith("OneOf")));
         var timed = new TimedLink(queries, link.field(2), this::isCurrent);
-        var advice = timed.mayBeTimed() ? ADVICE + " " + SymbolicFairness.TICKING_RULE : ADVICE;
+        var advice = timed.mayBeTimed() ? ADVICE + " " + FairClocks.RULE : ADVICE;
         var failure =
                 firstOpen(violations(link, timed, helpers), advice)
                         .or(() ->
@@ -74,7 +74,7 @@ record ChainProof(Queries queries, SymbolicFairness fairness, List<String> examp
         Values.filter(helpers, it -> !isHelpEnabled(link, it).isFalse())
                 .forEach(it -> used.add(it.fairness()));
         if (timed.mayBeTimed()) {
-            used.add(SymbolicFairness.FAIR_CLOCKS);
+            used.add(FairClocks.NAME);
         }
         boolean isEntered =
                 queries.refutes(

@@ -33,7 +33,7 @@ record TimedLink(Queries queries, Value helper, Function<SymbolicState, Term> is
 
     /// Returns true only if fairness forces another tick of the link's clock.
     Term ticksAgain(SymbolicFairness fairness) {
-        return isTimedWith((_, host) -> fairness.ticksAgain(queries.state(), host));
+        return isTimedWith((_, host) -> fairness.clocks().forceTick(queries.state(), host));
     }
 
     /// Returns a condition that holds in some state of the link if a stay can exceed the limit.

@@ -42,7 +42,7 @@ public record SymbolicClocks(BiFunction<Role, Term, Term> ticks) {
     public record View(Layout layout, SymbolicClocks clocks) {
         public static final String REMEDY =
                 "A proof can read only the clocks of an Environment. Record crashes in the host's"
-                    + " state, or leave this claim to a check.";
+                        + " state, or leave this claim to a check.";
 
         /// Returns a host's reading, or 0 if there is no such host.
         public Term tickOf(Value host) {

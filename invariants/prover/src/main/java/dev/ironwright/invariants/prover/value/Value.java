@@ -175,10 +175,6 @@ public sealed interface Value
                     "Use anyMatch or allMatch, or make the element a parameter of the action or"
                             + " claim.");
         }
-        if (this instanceof Internal(SymbolicClocks.View _)) {
-            return new UnsupportedConstructException(
-                    "this use of an Environment", SymbolicClocks.View.REMEDY);
-        }
         return new UnsupportedConstructException(
                 this == Marker.TEXT
                         ? "a computed string that is used as data"
