@@ -14,7 +14,7 @@ record FairClocks(TransitionSystem system, Term areFair, Term stopAtLastTick) {
     static final String NAME = "fair clocks";
     static final String RULE =
             "A clock must tick only with fairClocks and a positive skew. An assumed Constraint may"
-                + " stop it, and assumeLastTick stops it at the last tick.";
+                    + " stop it, and assumeLastTick stops it at the last tick.";
 
     /// Returns true only if fairness forces another tick of a host's clock. A positive skew never
     /// blocks the slowest clock, so it blocks no clock forever.
