@@ -1,0 +1,166 @@
+package dev.ironwright.workbench.window;
+
+import static dev.ironwright.workbench.window.FailedProofWindowTest.assertNothingIsGreen;
+import static dev.ironwright.workbench.window.FailedProofWindowTest.run;
+import static dev.ironwright.workbench.window.FailedProofWindowTest.text;
+import static dev.ironwright.workbench.window.FailedProofWindowTest.verdict;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.workbench.services.Settings;
+import dev.ironwright.workbench.state.Page;
+import dev.ironwright.workbench.theme.Theme;
+
+import javafx.scene.input.KeyCode;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Shows proofs about clocks, and their failures.
+class ClockProofWindowTest {
+    private static final String PERMIT =
+            """
+            import dev.ironwright.protocols.*;
+            public final class Permit implements Protocol<Permit.Bounds> {
+                record Bounds(@Default("1") @Range(min = 1) int skew) {}
+                record Owner(int until) {}
+                record Holder(int until) {}
+                record Lease(int until) implements Message {}
+                public Setup setup(Bounds bounds) {
+                    return new Setup()
+                            .hosts(Owner.class, 1, _ -> Outcome.to(new Owner(0)))
+                            .hosts(Holder.class, 1, _ -> Outcome.to(new Holder(0)))
+                            .over(Network.UNORDERED_DUPLICATING)
+                            .clocks(4, bounds.skew).weaklyFair(Lend.class);
+                }
+                record Lend(Clock now) implements HostAction<Owner> {
+                    public Outcome<Owner> step(Owner self, Local at) {
+                        if (now.tick() < self.until) return skip("has lent it");
+                        int until = now.tick() + 3;
+                        return to(new Owner(until)).send(at.host(Holder.class), new Lease(until));
+                    }
+                }
+                record Take(Bounds bounds) implements Receive<Holder, Lease> {
+                    public Outcome<Holder> step(Holder self, Packet<Lease> in, Local at) {
+                        return to(new Holder(in.message().until - bounds.skew));
+                    }
+                }
+                /// The owner and the holder never use the permit at once.
+                record Exclusive(At<Owner> owner, At<Holder> holder, Environment time) implements Invariant {
+                    public boolean holds() {
+                        return time.clock(owner.id()).tick() < owner.state().until
+                                || time.clock(holder.id()).tick() >= holder.state().until;
+                    }
+                }
+                @ProofOnly interface Times {
+                    @Assumed("Steps take at most two ticks.")
+                    record Synchrony() implements Timely {
+                        public int period() { return 2; }
+                        public int delay() { return 2; }
+                    }
+                    /// The first lease is sent within one period.
+                    @Proof(uses = Synchrony.class) @Helpful(Lend.class)
+                    record IsLent(At<Owner> owner, Environment time) implements Deadline {
+                        public HostId clock() { return owner.id(); }
+                        public boolean pending() { return owner.state().until == 0; }
+                        public long due() { return 2; }
+                    }
+                }
+            }
+            """;
+
+    @TempDir private Path folder;
+
+    private OpenWindow open(String source) throws IOException {
+        var file = Files.writeString(folder.resolve("Permit.java"), source);
+        var window = new OpenWindow(Theme.LIGHT, 1366, 768, Settings.inMemory());
+        window.open(file.toString());
+        window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
+        ProofWindowTest.awaitLemmas(window);
+        return window;
+    }
+
+    private static String proveAndShow(OpenWindow window, String claim, String screenshot) {
+        run(window, "#prove-claims");
+        window.clickLine(".claims-table", claim);
+        Fx.awaitPulses(2);
+        window.screenshot(screenshot);
+        return text(window, ".claims-page");
+    }
+
+    private static void assertTraceShowsClocks(OpenWindow window, String screenshot) {
+        window.click("#claim-details .open-trace");
+        window.await(window.model().pageProperty(), Page.TRACE::equals);
+        Fx.awaitPulses(2);
+        window.screenshot(screenshot);
+        var shown = Fx.call(window.model().trace().displayedTraceProperty()::get).orElseThrow();
+        assertEquals(2, shown.trace().initial().environment().orElseThrow().clocks().size());
+    }
+
+    @Tag("long")
+    @Test
+    void leaseIsProvedWithFoundLemmasAndItsSkew() throws IOException {
+        try (var window = open(PERMIT)) {
+            var report = proveAndShow(window, "Exclusive", "proof-lease");
+            assertTrue(report.contains("Any two clocks differ by at most"), report);
+            assertEquals(ClaimVerdict.PROVED, verdict(window, "Exclusive"));
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void counterexampleToInductionShowsClocksBeyondTheLastTick() throws IOException {
+        var lateClaim = "return time.clock(owner.id()).tick() < 40 || time.clock(owner";
+        try (var window = open(PERMIT.replace("return time.clock(owner", lateClaim))) {
+            ProofWindowTest.disableLemmaSearch(window);
+            var report = proveAndShow(window, "Exclusive", "proof-clock-not-inductive");
+            assertNothingIsGreen(window);
+            assertTraceShowsClocks(window, "proof-clock-not-inductive-trace");
+            assertTrue(report.contains("environment.clocks[owner0]: "), report);
+        }
+    }
+
+    @Tag("integration")
+    @Test
+    void ignoredSkewIsAViolation() throws IOException {
+        try (var window = open(PERMIT.replace(" - bounds.skew", ""))) {
+            proveAndShow(window, "Exclusive", "proof-skew-violated");
+            assertEquals(ClaimVerdict.VIOLATED, verdict(window, "Exclusive"));
+            assertTraceShowsClocks(window, "proof-skew-violated-trace");
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void deadlineShowsItsBoundAndAssumption() throws IOException {
+        try (var window = open(PERMIT)) {
+            selectDeadline(window);
+            var report = proveAndShow(window, "IsLent", "proof-deadline");
+            assertTrue(
+                    report.contains("Time bound") && report.contains("at most two ticks"), report);
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void missedDeadlineOpensAsATrace() throws IOException {
+        try (var window = open(PERMIT.replace("due() { return 2", "due() { return 1"))) {
+            selectDeadline(window);
+            proveAndShow(window, "IsLent", "proof-deadline-missed");
+            assertEquals(ClaimVerdict.VIOLATED, verdict(window, "IsLent"));
+            assertTraceShowsClocks(window, "proof-deadline-missed-trace");
+        }
+    }
+
+    private static void selectDeadline(OpenWindow window) {
+        window.click("#prove-Exclusive");
+        window.click("#prove-IsLent");
+    }
+}
