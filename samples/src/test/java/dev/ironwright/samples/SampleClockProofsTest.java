@@ -123,7 +123,7 @@ class SampleClockProofsTest {
                     LeaderEnters ~ enough time ~ next.view,\\s+now.tick.. ~ next.view, since
                     LeaderAnswers ~ Answer is enabled ~ (voters.size.. < bounds).quorum ~ $1.replicas
                     LeaderProposes ~ Propose is enabled ~ Math.floorMod.self.view, bounds.replicas. ~ 0
-                    AnswerIsInTime ~ preserves ~ 2L . maxPeriod.. . 3L . maxDelay.. ~ $0 - 1
+                    AnswerIsInTime ~ preserves ~ 2 . maxPeriod.. . 3 . maxDelay.. ~ $0 - 1
                     """)
     void falseTimeBoundFailsAtItsObligation(
             String claim, String problem, String pattern, String replacement) {

@@ -5,6 +5,7 @@ import dev.ironwright.samples.leaderlease.LeaderLease.*;
 
 /// Time bounds, on the arbiter's clock. They need `fair=true` and `partitions=0`.
 @ProofOnly
+@SuppressWarnings("IntLongMath") // Reports print the bounds, which casts would clutter.
 interface LeaseBounds {
     @Opaque(arbitrary = true)
     static int maxPeriod() {
@@ -53,7 +54,7 @@ interface LeaseBounds {
 
         @Override
         public long due() {
-            return (long) arbiter.state().until() + maxPeriod();
+            return arbiter.state().until() + maxPeriod();
         }
     }
 
@@ -81,7 +82,7 @@ interface LeaseBounds {
 
         @Override
         public long due() {
-            return (long) lease.message().until() - bounds.length() + maxDelay();
+            return lease.message().until() - bounds.length() + maxDelay();
         }
 
         @Helpful
