@@ -16,6 +16,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -123,7 +124,7 @@ class SampleClockProofsTest {
                     LeaderEnters ~ enough time ~ next.view,\\s+now.tick.. ~ next.view, since
                     LeaderAnswers ~ Answer is enabled ~ (voters.size.. < bounds).quorum ~ $1.replicas
                     LeaderProposes ~ Propose is enabled ~ Math.floorMod.self.view, bounds.replicas. ~ 0
-                    AnswerIsInTime ~ preserves ~ 2 . maxPeriod.. . 3 . maxDelay.. ~ $0 - 1
+                    AnswerIsInTime ~ its lemmas imply it ~ 2 . maxPeriod.. . 3 . maxDelay.. ~ $0 - 1
                     """)
     void falseTimeBoundFailsAtItsObligation(
             String claim, String problem, String pattern, String replacement) {
@@ -133,5 +134,14 @@ class SampleClockProofsTest {
         var failure = report.findings().livenessFailure().orElseThrow();
         assertEquals(claim, failure.claim());
         assertTrue(failure.problem().contains(problem), failure::problem);
+    }
+
+    @Tag("long")
+    @Test
+    void answerCanTakeItsWholeTimeBound() {
+        var model = edited("view-change", "2 . maxPeriod.. . 3 . maxDelay..", "$0 - 1");
+        var outcome = prove(model, requestFor("AnswerIsInTime").withAssumedLemmas(true)).outcome();
+        var violation = assertInstanceOf(ProofOutcome.Violated.class, outcome);
+        assertEquals(Optional.of("AnswerIsInTime"), violation.claimName());
     }
 }
