@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.io.Resources;
+
 import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.protocols.generator.Generator;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.function.Executable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +37,20 @@ final class ModelVersions {
                 Files.readString(
                         Path.of(System.getProperty("tests.root"), "samples/tutorial/Todo.java"));
         return edited(source, replacements);
+    }
+
+    /// Returns a proved lease of 1 s with a skew of 200 ms, after the same kind of replacements.
+    static String lease(String... replacements) throws IOException {
+        return edited(
+                Resources.toString(
+                        Resources.getResource("leases/AskedLease.java"), StandardCharsets.UTF_8),
+                replacements);
+    }
+
+    /// Returns a server class as releases before 0.3.0 generated it, without its choice of a clock.
+    static String withoutClockMethods(String source) {
+        assertContains("limitsClockSkew", source);
+        return source.replaceAll("@Override\\s+public \\S+ (clockEpoch|limitsClockSkew)[^}]*}", "");
     }
 
     static String edited(String source, String... replacements) {

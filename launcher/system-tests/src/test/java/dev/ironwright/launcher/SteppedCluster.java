@@ -40,7 +40,9 @@ final class SteppedCluster implements AutoCloseable {
     private final Path data;
     private final List<HostName> servers;
     private final Supplier<ClientSession> session;
-    private long now = 1_800_000_000_000L;
+
+    /// The system time of all servers.
+    long now = 1_800_000_000_000L;
 
     /// The properties that the servers which start later store instead of their own.
     Map<String, String> identityOverrides = Map.of();
@@ -54,12 +56,19 @@ final class SteppedCluster implements AutoCloseable {
 
     /// @param clientNumber must differ from that of a client that has used the directories before
     SteppedCluster(Path data, HostCode code, int size, int clientNumber) {
-        this.data = data;
-        client = new HostName("client", clientNumber);
-        servers =
+        this(
+                data,
+                code,
                 IntStream.range(0, size)
                         .mapToObj(i -> new HostName(code.serverRoles().getFirst(), i))
-                        .toList();
+                        .toList(),
+                clientNumber);
+    }
+
+    SteppedCluster(Path data, HostCode code, List<HostName> servers, int clientNumber) {
+        this.data = data;
+        client = new HostName("client", clientNumber);
+        this.servers = servers;
         session = Suppliers.memoize(() -> code.session(client, servers, code.parameters()));
     }
 

@@ -59,7 +59,7 @@ final class HealthMonitor implements Transport.Listener {
 
     /// Returns whether the host is the leader, and a majority of the voters is responsive.
     boolean leadsMajority() {
-        return health.leadsMajority();
+        return hostLoop.clock().problem().isEmpty() && health.leadsMajority();
     }
 
     boolean needsElection() {
@@ -72,7 +72,10 @@ final class HealthMonitor implements Transport.Listener {
 
     /// Returns the reason why this server is not serving, if it is not.
     Optional<String> problem() {
-        return isLive() ? hostLoop.failures().problem().or(health::problem) : Optional.of(STALLED);
+        if (!isLive()) {
+            return Optional.of(STALLED);
+        }
+        return hostLoop.clock().problem().or(hostLoop.failures()::problem).or(health::problem);
     }
 
     /// Sends probes if they are due. Call it after the host's turns.
@@ -84,6 +87,9 @@ final class HealthMonitor implements Transport.Listener {
         }
         lastProgressMillis = nowMillis;
         lastSyncCount = counters.get(Count.SYNCS);
+        if (hostLoop.clock().problem().isPresent()) {
+            return; // Peers must not count on this server, but a restart would not help it.
+        }
         peerConnectivity()
                 .forEach((peer, isConnected) -> {
                     if (isConnected) {
@@ -115,7 +121,7 @@ final class HealthMonitor implements Transport.Listener {
         hostLoop.host()
                 .replicaView()
                 .ifPresent(view -> {
-                    fields.put("leader", isLive && health.leadsMajority());
+                    fields.put("leader", isLive && leadsMajority());
                     if (!view.members().isEmpty()) {
                         fields.put(
                                 "members",

@@ -58,6 +58,17 @@ public interface HostCode {
         return List.of();
     }
 
+    /// Returns the year that starts with tick 0, or empty if no server reads its time in ticks.
+    default Optional<Integer> clockEpoch() {
+        return Optional.empty();
+    }
+
+    /// Returns whether the protocol relies on a limited skew between clocks. If so, each step has
+    /// the time of the system clock, and a server waits after that clock has gone back.
+    default boolean limitsClockSkew() {
+        return false;
+    }
+
     /// Returns whether the protocol remains correct when packets are lost.
     boolean toleratesLoss();
 

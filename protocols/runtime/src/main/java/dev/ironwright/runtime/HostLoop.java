@@ -3,18 +3,20 @@ package dev.ironwright.runtime;
 import dev.ironwright.runtime.Counters.Count;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.internal.host.ActionFailures;
+import dev.ironwright.runtime.internal.host.Backpressure;
+import dev.ironwright.runtime.internal.host.ClockGuard;
 import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.FrameQueue;
 import dev.ironwright.runtime.internal.host.Handshake;
 import dev.ironwright.runtime.internal.host.HeldFrames;
 import dev.ironwright.runtime.internal.host.HostActionRunner;
-import dev.ironwright.runtime.internal.host.HostClock;
 import dev.ironwright.runtime.internal.host.ReliablePeerLink;
 import dev.ironwright.runtime.internal.host.RequestBatching;
 import dev.ironwright.runtime.internal.host.RetransmissionTimeout;
 import dev.ironwright.runtime.internal.host.RetryFilter;
 import dev.ironwright.runtime.internal.host.SessionExpiry;
 import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.host.TickRange;
 import dev.ironwright.runtime.internal.host.Timers;
 import dev.ironwright.runtime.internal.session.SessionHost;
 
@@ -65,13 +67,13 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// The snapshot to start when the current write completes.
     private @Nullable Supplier<byte[]> pendingSnapshot;
 
-    private final HostClock clock = new HostClock();
+    private final ClockGuard clock;
     private final RetryFilter retryFilter;
     private final SessionExpiry sessionExpiry;
 
     private Application application = _ -> false;
 
-    private boolean isPaused;
+    private final Backpressure backpressure;
     private @Nullable HostStoppedException fatalError;
 
     /// The part of an [EmbeddedNode] that runs on the host's thread.
@@ -97,6 +99,11 @@ public final class HostLoop implements Transport.Listener, Closeable {
         this.counters = counters;
         journalWriter = new JournalWriter(host, journal, transport, counters);
         toleratesLoss = setup.code().toleratesLoss();
+        clock =
+                new ClockGuard(
+                        TickRange.of(setup.code()),
+                        setup.code().limitsClockSkew(),
+                        options.reports());
 
         retryFilter = new RetryFilter(this::hasUnsentReply);
         sessionExpiry = new SessionExpiry(host, transport);
@@ -120,6 +127,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
                 linksByPeer.put(peer.name, peerLinks.getLast());
             }
         }
+        backpressure = new Backpressure(peerLinks, toleratesLoss, counters, options.reports());
         serverFrameQueue =
                 new FrameQueue(
                         Integer.MAX_VALUE,
@@ -177,7 +185,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// Runs one iteration of the loop.
     ///
     /// @param nowMillis the system time in Unix milliseconds; the host's time stays monotonic if it
-    ///   jumps
+    ///   jumps. Read it after passing the frames, so that no step is dated before its input
     /// @return the milliseconds until the next turn is due without input; 0 if work remains
     /// @throws HostStoppedException on a fatal error, and on every later call
     public long turn(long nowMillis) {
@@ -210,10 +218,11 @@ public final class HostLoop implements Transport.Listener, Closeable {
                 && host.journalBuffer().sizeBytes() + pendingReplyBytes > MAX_UNWRITTEN_BYTES) {
             return TICK_MILLIS;
         }
-        boolean hasMoreWork = deliverAndAct();
-        hasMoreWork |= application.onTurn(isPaused);
+        boolean isSuspended = !clock.allowsSteps();
+        boolean hasMoreWork = !isSuspended && deliverAndAct();
+        hasMoreWork |= application.onTurn(backpressure.isPaused() || isSuspended);
         reportOversizedMessages();
-        limitBacklogs();
+        backpressure.limitBacklogs();
         if (!journalWriter.isWriting()) {
             journalAndSendOutput();
         }
@@ -222,10 +231,13 @@ public final class HostLoop implements Transport.Listener, Closeable {
             journalWriter.start();
             finishWriteIfDone();
         }
+        if (isSuspended) {
+            return TICK_MILLIS;
+        }
         if (hasMoreWork || !serverFrameQueue.isEmpty()) {
             return 0;
         }
-        return isPaused || clientFrameQueue.isEmpty()
+        return backpressure.isPaused() || clientFrameQueue.isEmpty()
                 ? TICK_MILLIS
                 : requestBatching.remainingDelayMillis(clientFrameQueue.size(), host.timeMillis);
     }
@@ -236,7 +248,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         long sentCountBefore = host.sentMessageCount;
         int replyCountBefore = host.pendingReplies().size();
         boolean didDeliverServerFrames = deliverServerFrames();
-        if (isPaused) {
+        if (backpressure.isPaused()) {
             host.routeOutput();
             return false;
         }
@@ -266,7 +278,8 @@ public final class HostLoop implements Transport.Listener, Closeable {
             try {
                 if (peerLink != null) {
                     deliveredCount +=
-                            peerLink.receive(frame.bytes(), acceptsMessagesFrom(peerLink));
+                            peerLink.receive(
+                                    frame.bytes(), backpressure.acceptsMessagesFrom(peerLink));
                 }
             } catch (IOException e) {
                 counters.add(Count.MALFORMED);
@@ -315,39 +328,6 @@ public final class HostLoop implements Transport.Listener, Closeable {
         }
         counters.add(Count.LOST, oversizedCount);
         options.reports().accept(message);
-    }
-
-    /// Applies the size limit of each peer's outgoing queue. If a queue is full, drops queued
-    /// messages if the protocol tolerates message loss, and pauses this host otherwise.
-    private void limitBacklogs() {
-        boolean wasPaused = isPaused;
-        isPaused = false;
-        for (var peerLink : peerLinks) {
-            if (toleratesLoss) {
-                long droppedCount = peerLink.backlog().dropOverflow();
-                if (droppedCount > 0) {
-                    counters.add(Count.LOST, droppedCount);
-                }
-            } else if (peerLink.backlog().exceedsLimit(1)) {
-                isPaused = true;
-                if (!wasPaused) {
-                    counters.add(Count.PAUSES);
-                    options.reports()
-                            .accept(
-                                    "paused: the queue for %s is full, and the protocol does not tolerate loss. Start that server to resume."
-                                            .formatted(peerLink.peer().name));
-                }
-            }
-        }
-    }
-
-    /// Returns whether to accept incoming messages from a peer. A host that is not paused
-    /// always accepts them. A paused host accepts them if its outgoing queue to that peer is
-    /// full, or if none of its outgoing queues exceeds twice the size limit.
-    private boolean acceptsMessagesFrom(ReliablePeerLink senderLink) {
-        return !isPaused
-                || senderLink.backlog().exceedsLimit(1)
-                || peerLinks.stream().noneMatch(peerLink -> peerLink.backlog().exceedsLimit(2));
     }
 
     private void journalAndSendOutput() throws IOException {
@@ -456,6 +436,10 @@ public final class HostLoop implements Transport.Listener, Closeable {
     /// Runs a task on this thread once all steps so far are durable.
     void whenDurable(Runnable task) {
         journalWriter.whenDurable(task);
+    }
+
+    ClockGuard clock() {
+        return clock;
     }
 
     ActionFailures failures() {

@@ -1,5 +1,6 @@
 package dev.ironwright.runtime;
 
+import dev.ironwright.runtime.internal.host.TickRange;
 import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
@@ -76,6 +77,10 @@ public record HostSetup(
                 .forEach((name, value) ->
                         identityProperties.put(IdentityKeys.PARAMETER_PREFIX + name, value));
         identityProperties.put(IdentityKeys.CODE_DIGEST, code.codeDigest());
+        code.clockEpoch()
+                .filter(year -> year != TickRange.DEFAULT.year())
+                .ifPresent(
+                        year -> identityProperties.put(IdentityKeys.CLOCK_EPOCH, year.toString()));
         identityProperties.put("format", STORAGE_FORMAT_VERSION);
         identityProperties.put("protocol", code.protocol());
         identityProperties.put("host", self.toString());

@@ -56,6 +56,7 @@ final class ServerStatus {
         status.put("upSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
         status.putAll(healthMonitor.statusFields());
         storeMonitor.addTo(status);
+        hostLoop.clock().addTo(status, hostLoop.time());
         var queuedBytesByPeer = new LinkedHashMap<HostName, Long>();
         hostLoop.peerLinks()
                 .forEach(peerLink ->

@@ -22,7 +22,6 @@ import java.util.TreeSet;
 /// rest. The trial misses actions that only a request or a failure enables.
 public final class BusyActions {
 
-    private static final long START_MILLIS = 1_800_000_000_000L;
     private static final int TICKS = 60;
     private static final long MIN_TICK_MILLIS = 100;
 
@@ -70,7 +69,7 @@ public final class BusyActions {
     private void add(HostSetup setup) {
         var host = new DurableHost(setup);
         long maxStateBytes = (long) stateBytes(host) + MAX_STATE_GROWTH_BYTES;
-        host.advanceClock(START_MILLIS);
+        host.advanceClock(SimulatedClock.startMillisFor(setup.code()));
         host.startTimers(
                 new Timers(setup.code().timers(), hosts.size()),
                 action -> {

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -24,8 +23,10 @@ import java.util.function.Consumer;
 final class SimulatedHost implements SimulatedNetwork.Node, Transport {
 
     private static final long DOWNTIME_MILLIS = 100;
-    private static final long DECADE_MILLIS = Duration.ofDays(3650).toMillis();
+
     private static final long SNAPSHOT_THRESHOLD_BYTES = 2000;
+
+    final SimulatedClock clock;
 
     private final HostSetup setup;
     private final EventScheduler scheduler;
@@ -43,8 +44,7 @@ final class SimulatedHost implements SimulatedNetwork.Node, Transport {
     private @Nullable HostLoop loop;
     private @Nullable StepLog stepLog;
     private long nextTurnAtMillis = Long.MAX_VALUE;
-    private long clockOffsetMillis = 1_800_000_000_000L;
-    private boolean isClockDecadeAhead;
+    private long pausedUntilMillis;
     private long lastHostMillis;
 
     /// Incremented on each start and crash, to cancel the tasks of the previous process.
@@ -58,6 +58,7 @@ final class SimulatedHost implements SimulatedNetwork.Node, Transport {
             LoopOptions options,
             Optional<Path> stepLogFolder) {
         this.setup = setup;
+        clock = new SimulatedClock(setup.code(), scheduler);
         this.scheduler = scheduler;
         this.network = network;
         this.options = options;
@@ -166,12 +167,12 @@ final class SimulatedHost implements SimulatedNetwork.Node, Transport {
 
     private void runTurn() {
         nextTurnAtMillis = Long.MAX_VALUE;
+        if (scheduler.nowMillis() < pausedUntilMillis) {
+            scheduleTurnAt(pausedUntilMillis);
+            return;
+        }
         try {
-            long delayMillis =
-                    loop().turn(
-                                    clockOffsetMillis
-                                            + scheduler.nowMillis()
-                                            + (isClockDecadeAhead ? DECADE_MILLIS : 0));
+            long delayMillis = loop().turn(clock.nowMillis());
             checkHostClock();
             scheduleTurnAt(scheduler.nowMillis() + Math.max(1, delayMillis));
         } catch (HostStoppedException e) {
@@ -184,7 +185,7 @@ final class SimulatedHost implements SimulatedNetwork.Node, Transport {
         if (hostMillis < lastHostMillis) {
             throw new AssertionError("the clock of %s ran backwards".formatted(name()));
         }
-        if (lastHostMillis > 0 && hostMillis - lastHostMillis > DECADE_MILLIS / 2) {
+        if (lastHostMillis > 0 && hostMillis - lastHostMillis > SimulatedClock.DECADE_MILLIS / 2) {
             throw new AssertionError("a system clock that is years ahead was adopted by " + name());
         }
         lastHostMillis = hostMillis;
@@ -213,10 +214,9 @@ final class SimulatedHost implements SimulatedNetwork.Node, Transport {
                 || (e.getCause() != null && isInjectedFault(e.getCause()));
     }
 
-    /// Moves the host's system clock by a random amount.
-    void jumpClock() {
-        clockOffsetMillis += scheduler.random.nextLong(-3_600_000, 3_600_000);
-        isClockDecadeAhead = clockOffsetMillis % 8 == 0;
+    /// Delays the host's turns without ending its process, as a long garbage collection does.
+    void pause(long millis) {
+        pausedUntilMillis = scheduler.nowMillis() + millis;
     }
 
     /// Crashes the process, either now or during one of its next disk operations.
@@ -257,7 +257,7 @@ final class SimulatedHost implements SimulatedNetwork.Node, Transport {
         disk.cancelFaults();
     }
 
-    private void crash() {
+    void crash() {
         var crashedLoop = loop;
         loop = null;
         processGeneration++;

@@ -39,9 +39,9 @@ public final class Simulation {
     private static final long FAULT_PERIOD_MILLIS = 3000;
     private static final long TIME_LIMIT_MILLIS = 300_000;
 
-    private final EventScheduler scheduler;
-    private final SimulatedNetwork network;
-    private final List<SimulatedHost> hosts = new ArrayList<>();
+    final EventScheduler scheduler;
+    final SimulatedNetwork network;
+    final List<SimulatedHost> hosts = new ArrayList<>();
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Faults faults;
     private final long seed;
@@ -213,7 +213,7 @@ public final class Simulation {
         return clients.stream().filter(SimulatedClient::hasSessionExpired).count();
     }
 
-    private void startHostsAndFaults() {
+    void startHostsAndFaults() {
         hosts.forEach(SimulatedHost::start);
         for (var host : hosts) {
             for (var otherHost : hosts.subList(0, hosts.indexOf(host))) {
@@ -223,7 +223,7 @@ public final class Simulation {
         clients.forEach(SimulatedClient::startRequest);
         scheduleFault(faults.crashes(), () -> randomHost().crashSoon());
         scheduleFault(faults.fullDisks(), () -> randomHost().fillDisk());
-        scheduleFault(faults.clockJumps(), () -> randomHost().jumpClock());
+        scheduleFault(faults.clockJumps(), () -> randomHost().clock.jump());
         scheduleFault(
                 faults.cuts(), () -> network.disconnect(randomHost().name(), randomHost().name()));
         scheduleFault(faults.partitions(), this::partitionRandomly);

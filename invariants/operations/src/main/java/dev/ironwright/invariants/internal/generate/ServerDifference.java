@@ -15,7 +15,7 @@ enum ServerDifference {
     UNKNOWN_FEATURE(""),
 
     /// A server tries actions in source order and by timers, and undoes a step that throws, so it
-    /// omits executions. Nothing enforces an eventual assumption.
+    /// omits executions. Nothing enforces an eventual assumption or a time bound.
     SCHEDULING(
             """
             Fault Triggered Reachable LeadsTo Eventually AlwaysEventually EventuallyAlways Chain
@@ -41,8 +41,8 @@ enum ServerDifference {
     /// Servers take the domains of action parameters from the parameters record or their types.
     DOMAINS("In"),
 
-    /// Real clocks have unlimited values and skew.
-    CLOCKS("Now Faults.clocks Theorem"),
+    /// Real clocks have unlimited values. Their skew is a condition at best; see [SkewCoverage].
+    CLOCKS("Now ClockEpoch Faults.clocks Theorem"),
 
     /// Servers accept any number of clients, and cannot list them.
     CLIENT_COUNT("Clients"),

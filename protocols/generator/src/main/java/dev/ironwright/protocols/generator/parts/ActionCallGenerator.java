@@ -171,15 +171,16 @@ record ActionCallGenerator(ProjectLayout layout, Instance instance, TypeNames ty
     /// Returns the expression that reads the host's clock, if the parameter is a `Clock` or
     /// is annotated with `@Now`.
     private Optional<String> clockExpression(ActionType action, Parameter parameter) {
+        var ticks = new ClockText(layout.modelSource(), instance).ticksExpression();
         if (parameter.type() == Clock.class) {
-            return Optional.of("new " + typeNames.runtime("Clock") + "(ticks())");
+            return Optional.of("new %s(%s)".formatted(typeNames.runtime("Clock"), ticks));
         }
         var hasNowAnnotation =
                 Records.components(action.record()).stream()
                         .filter(component -> component.getName().equals(parameter.name()))
                         .anyMatch(component -> component.isAnnotationPresent(Now.class));
         return hasNowAnnotation
-                ? Optional.of(parameter.type() == long.class ? "now()" : "ticks()")
+                ? Optional.of(parameter.type() == long.class ? "now()" : ticks)
                 : Optional.empty();
     }
 

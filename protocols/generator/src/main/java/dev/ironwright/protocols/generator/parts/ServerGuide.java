@@ -43,6 +43,7 @@ record ServerGuide(
             blocks.add(clientSection());
         }
         blocks.add(nodeSection());
+        blocks.addAll(new ClockText(layout.modelSource(), instance).readmeBlocks());
         blocks.add(securitySection());
         return String.join("\n\n", blocks);
     }

@@ -57,6 +57,7 @@ record ServerMainFile(
         TimersText.methodCode(instance, runtimeClassName("ActionTimer"))
                 .ifPresent(memberTexts::add);
         TimersText.faultsMethodCode(instance).ifPresent(memberTexts::add);
+        memberTexts.addAll(new ClockText(layout.modelSource(), instance).methodsCode());
         memberTexts.add(ParameterMethodsText.methodsCode(layout.modelSource().model().bounds()));
         Optional.ofNullable(
                         layout.modelSource().model().type().getAnnotation(KeyValueService.class))

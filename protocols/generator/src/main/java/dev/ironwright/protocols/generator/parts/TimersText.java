@@ -32,7 +32,7 @@ final class TimersText {
                 .toList();
     }
 
-    private static Stream<ActionType> serverActions(Instance instance) {
+    static Stream<ActionType> serverActions(Instance instance) {
         var model = instance.model();
         return model.actions().stream()
                 .filter(action ->

@@ -390,6 +390,11 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
         return Math.clamp((now - FIRST_TICK) / TICK, 0, Integer.MAX_VALUE);
     }
 
+    /// Returns the host's time in tenths of a second since another epoch, in Unix milliseconds.
+    protected final int ticksSince(long epoch) {
+        return Math.clamp((now - epoch) / TICK, 0, Integer.MAX_VALUE);
+    }
+
     @Override
     public final List<Sent> drain() {
         encodeNewPackets();

@@ -52,12 +52,14 @@ import java.util.stream.Stream;
 public final class CodeDigest {
 
     /// These declare parameters, which are compared separately, contain the digest itself, or
-    /// configure only the Redis listener or the timers, whose expiries are journaled.
+    /// configure only the Redis listener, or the timers and the clock, which are journaled.
     private static final Set<String> EXCLUDED_ROOT_METHODS =
             Set.of(
                     "<clinit>",
                     "tuningParameters",
                     "timers",
+                    "clockEpoch",
+                    "limitsClockSkew",
                     "faultActions",
                     "canonicalParameter",
                     "compatibleCodeDigests",

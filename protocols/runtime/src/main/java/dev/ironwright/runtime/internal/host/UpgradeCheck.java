@@ -11,6 +11,7 @@ import dev.ironwright.runtime.internal.schema.StoredSchema;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -91,8 +92,24 @@ public record UpgradeCheck(
                 && code.compatibleCodeDigests().isEmpty()) {
             writer = StoredSchema.Writer.UNKNOWN;
         }
-        return new StoredSchema(storedProperties, currentProperties, firstExport, hostClass)
-                .reading(writer, isForced);
+        var reading =
+                new StoredSchema(storedProperties, currentProperties, firstExport, hostClass)
+                        .reading(writer, isForced);
+        if (reading.changes().isEmpty() && !isForced && code.clockEpoch().isPresent()) {
+            requireSameEpoch();
+        }
+        return reading;
+    }
+
+    /// In a later epoch, a stored lease would last for years.
+    private void requireSameEpoch() throws IOException {
+        var storedEpoch = storedProperties.get(IdentityKeys.CLOCK_EPOCH);
+        if (!Objects.equals(storedEpoch, currentProperties.get(IdentityKeys.CLOCK_EPOCH))) {
+            throw new IOException(
+                    "@ClockEpoch has changed, but the stored types have not, so stored ticks would"
+                        + " be misread. Replace each component that holds a tick with a new one. If"
+                        + " there is none, create the file force-recovery in the data directory.");
+        }
     }
 
     /// Returns whether the code that wrote the data directory may behave differently from this

@@ -6,5 +6,8 @@ public final class IdentityKeys {
     public static final String CODE_DIGEST = "code";
     public static final String PARAMETER_PREFIX = "parameter ";
 
+    /// Absent for the default epoch.
+    public static final String CLOCK_EPOCH = "upgrade clock epoch";
+
     private IdentityKeys() {}
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 /// Formats a server's status in the Prometheus text format, version 0.0.4.
 public final class PrometheusFormatter {
 
+    private static final double MILLIS_PER_SECOND = 1e3;
     private static final double MICROS_PER_SECOND = 1e6;
 
     private final StringBuilder text = new StringBuilder();
@@ -22,6 +23,7 @@ public final class PrometheusFormatter {
                 status.get("upSeconds"));
         formatter.addHealthMetrics(status);
         formatter.addStoreMetrics(status);
+        formatter.addClockMetrics(status);
         statusSection(status, "counters")
                 .forEach((name, value) ->
                         formatter.addMetric(
@@ -66,6 +68,19 @@ public final class PrometheusFormatter {
         statusSection(status, "lag")
                 .forEach((replica, lag) ->
                         appendSample(lagMetric + formatLabel("replica", replica), lag));
+    }
+
+    private void addClockMetrics(Map<String, Object> status) {
+        if (status.get("clockAheadMillis") instanceof Long millis) {
+            addMetric(
+                    "ironwright_clock_ahead_seconds",
+                    "Host time minus system time.",
+                    millis / MILLIS_PER_SECOND);
+        }
+        addMetric(
+                "ironwright_clock_left_seconds",
+                "Time until the ticks end.",
+                status.get("clockSecondsLeft"));
     }
 
     private void addStoreMetrics(Map<String, Object> status) {
