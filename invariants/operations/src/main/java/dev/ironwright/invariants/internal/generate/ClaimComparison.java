@@ -7,6 +7,7 @@ import dev.ironwright.protocols.Now;
 import dev.ironwright.protocols.Reachable;
 import dev.ironwright.protocols.ReadInbox;
 import dev.ironwright.protocols.Temporal;
+import dev.ironwright.protocols.Timed;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.internal.ClientReferences;
 import dev.ironwright.protocols.model.ActionType;
@@ -40,6 +41,19 @@ record ClaimComparison(
         return Stream.of(ServerDifference.values()).flatMap(it -> gapFrom(it).stream()).findFirst();
     }
 
+    /// Returns the condition on the servers' clocks, for a result without a gap.
+    Optional<String> clockCondition() {
+        return skewCoverage().map(SkewCoverage::condition);
+    }
+
+    /// Returns empty unless the actions read clocks, and a proof assumes a limit on their skew.
+    private Optional<SkewCoverage> skewCoverage() {
+        boolean readsClocks = modelled.model().actions().stream().anyMatch(ActionType::readsClock);
+        return proof.filter(_ -> readsClocks && modelled.setup().faults().clocks().isPresent())
+                .flatMap(it -> it.report().findings().skew())
+                .map(skew -> new SkewCoverage(servers, modelled, skew));
+    }
+
     private Optional<String> gapFrom(ServerDifference difference) {
         var setup = modelled.setup();
         return switch (difference) {
@@ -70,14 +84,16 @@ record ClaimComparison(
                             proof.isEmpty() && !servers.searchLimits().isEmpty(),
                             "servers ignore the limits of the search");
             case DOMAINS -> domainGap();
-            case CLOCKS -> clockGap();
+            case CLOCKS -> skewCoverage().map(it -> it.gapOf(claim)).orElseGet(this::clockGap);
             case CLIENT_COUNT -> exported.setup().serves() ? clientCountGap() : Optional.empty();
             case DUPLICATION -> duplicationGap();
             case LOSS -> lossGap();
             case INBOXES -> inboxGap();
+            // In a proof, a claim can read only the clocks of the Environment.
             case OUTAGES ->
                     gapIf(
-                            claim.components().contains(new Component.TheEnvironment()),
+                            claim.components().contains(new Component.TheEnvironment())
+                                    && skewCoverage().isEmpty(),
                             "the claim reads the Environment, but real faults have no budget");
             // ServerCoverage states the differences that are assumed away.
             case CLIENT_BEHAVIOUR, EDITED_CODE, RECONFIGURATION, STORED_DATA, REPLACEMENT, NONE ->
@@ -90,6 +106,9 @@ record ClaimComparison(
     }
 
     private Optional<String> schedulingGap() {
+        if (claim.is(Timed.class) || !claim.timeLimits().isEmpty()) {
+            return Optional.of("servers guarantee no time bounds on steps or delays");
+        }
         if (!claim.assumptions().isEmpty()) {
             return Optional.of(
                     "servers guarantee neither the model's fairness nor "

@@ -33,7 +33,7 @@ record ServerCoverage(
     private static final Pattern HOST_KEY = Pattern.compile("(?m)^[^#=\\w]*host\\.(\\w+)");
 
     /// Returns the servers' parameters. Their host counts are the model's defaults.
-    private Map<String, String> serverSettings() {
+    Map<String, String> serverSettings() {
         return ServerParameters.startValuesOf(editedFiles.in(generated));
     }
 
@@ -66,6 +66,13 @@ record ServerCoverage(
 
     /// Returns the reason why a claim's proof, or else the search, does not cover the servers.
     Optional<String> gapOf(ClaimType claim, Optional<ClaimEvidence.Proof> proof) {
+        return comparisonOf(claim, proof)
+                .map(ClaimComparison::firstGap)
+                .orElse(Optional.of("the model rejects the servers' parameters"));
+    }
+
+    private Optional<ClaimComparison> comparisonOf(
+            ClaimType claim, Optional<ClaimEvidence.Proof> proof) {
         var model =
                 loaded.model().claim(claim.name()).isPresent()
                         ? loaded.model()
@@ -77,9 +84,9 @@ record ServerCoverage(
                     proof.map(it -> model.within(serverSettings(), it.scope().network()))
                             .orElse(checked);
         } catch (IllegalArgumentException | MistakeException _) {
-            return Optional.of("the model rejects the servers' parameters");
+            return Optional.empty();
         }
-        return new ClaimComparison(this, claim, proof, modelled, exported()).firstGap();
+        return Optional.of(new ClaimComparison(this, claim, proof, modelled, exported()));
     }
 
     private Instance exported() {
@@ -87,8 +94,13 @@ record ServerCoverage(
     }
 
     /// Returns the condition under which a result without a gap covers the servers.
-    Optional<String> condition() {
-        return statementsOf(Effect.CONDITION).reduce((first, next) -> first + ", and " + next);
+    Optional<String> conditionOf(ClaimType claim, Optional<ClaimEvidence.Proof> proof) {
+        var clockCondition =
+                proof.filter(it -> it.report().assumesLimitedSkew())
+                        .flatMap(_ -> comparisonOf(claim, proof))
+                        .flatMap(ClaimComparison::clockCondition);
+        return Stream.concat(clockCondition.stream(), statementsOf(Effect.CONDITION))
+                .reduce((first, next) -> first + ", and " + next);
     }
 
     /// Returns what every result assumes of a deployment.

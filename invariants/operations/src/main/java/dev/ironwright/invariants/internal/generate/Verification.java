@@ -114,10 +114,10 @@ public record Verification(
                         Values.concat(proofOnlyClaims, loaded.model().claims()),
                         it -> ClaimKind.of(it).canBeOmitted());
         var doubts = new ClaimDoubts(loaded, listed, search, evidence);
-        var condition = coverage.condition();
         for (var claim : listed) {
             var status = doubts.statusOf(claim);
             var gap = gapOf(claim, status, doubts, coverage);
+            var proof = Optional.ofNullable(evidence.proofs().get(claim.name()));
             var comment = loaded.sources().doc(claim.record()).orElse("").strip();
             claims.add(
                     new VerifiedClaim(
@@ -126,7 +126,7 @@ public record Verification(
                             comment,
                             status,
                             gap,
-                            condition.filter(_ -> gap.isEmpty())));
+                            gap.isEmpty() ? coverage.conditionOf(claim, proof) : Optional.empty()));
         }
         claims.sort(Comparator.comparing(VerifiedClaim::kind));
         var trustedByProofs =

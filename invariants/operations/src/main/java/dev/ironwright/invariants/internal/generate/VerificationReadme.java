@@ -87,6 +87,10 @@ final class VerificationReadme {
                 .asMap()
                 .forEach((status, claims) -> rows.add(summaryRow(status, claims)));
         blocks.add(String.join("\n", rows));
+        verification.claims().stream()
+                .flatMap(it -> it.condition().stream())
+                .distinct()
+                .forEach(it -> blocks.add("Coverage assumes that " + escaped(it) + "."));
         blocks.add(
                 """
                 A claim that *holds* was checked only within bounds. The claims are about the model: the generated

@@ -48,7 +48,7 @@ public final class ServerParameters {
                 project.name(), files, project.actions(), project.hosts(), project.types());
     }
 
-    private static Optional<GeneratedFile> serverFile(GeneratedProject project) {
+    static Optional<GeneratedFile> serverFile(GeneratedProject project) {
         return project.server()
                 .flatMap(serverClassName ->
                         project.file(
