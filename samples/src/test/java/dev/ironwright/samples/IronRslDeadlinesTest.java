@@ -1,0 +1,112 @@
+package dev.ironwright.samples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.prover.ProofFindings;
+import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.prover.Prover;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.model.ClaimType;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Proves the time bounds of IronRSL, and shows that its lemmas give no tighter ones.
+@Tag("long")
+class IronRslDeadlinesTest {
+    private static final List<String> THEOREMS =
+            List.of(
+                    "Phase1EndsInTime",
+                    "LongTimerOutlastsPhase1",
+                    "ViewSpreadsInTime",
+                    "SlotIsLearnedInTime");
+    private static final String PHASE_1_BOUND = "timerStart(leader) + 2L * maxDelay()";
+
+    private static ProofReport prove(Loaded model, ProofRequest request) {
+        return Prover.prove(model, request, new Control(), _ -> {});
+    }
+
+    @Test
+    void boundsAreProvedWithoutAStableView() {
+        var report = prove(Loader.load("iron-rsl"), ProofRequest.DEFAULT.withProperties(THEOREMS));
+
+        assertEquals(new ProofOutcome.Proved(), report.outcome());
+        assertEquals(Map.of("scheduler", "free", "fair", "true"), report.findings().fixedBounds());
+        assertFalse(report.coversAnyClock());
+        assertEquals(
+                List.of(
+                        "LiveQuorum",
+                        "PromptProposals",
+                        "RegularHeartbeats",
+                        "Synchrony",
+                        "TakePart"),
+                report.findings().livenessProofs().stream()
+                        .flatMap(it -> it.assumptions().stream())
+                        .map(ClaimType::name)
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    /// Unlike the default bounds, these satisfy the assumptions.
+    @Test
+    void someExecutionNeedsTheWholeBoundOfPhase1() {
+        var settings = Map.of("clientsListen", "true", "heartbeats", "0,1", "maxIntegerVal", "30");
+        var request =
+                ProofRequest.DEFAULT
+                        .withProperties(List.of("Phase1EndsInTime"))
+                        .withFixedBounds(settings);
+        var report = prove(EditedSamples.load("iron-rsl", PHASE_1_BOUND, "$0 - 1"), request);
+
+        var violation = assertInstanceOf(ProofOutcome.Violated.class, report.outcome());
+        assertEquals(Optional.of("Phase1EndsInTime"), violation.claimName());
+    }
+
+    /// Each edit breaks one claim. The last two make a replica's timers one tick late.
+    @Test
+    void tighterBoundsAndLateTimersAreNotProved() {
+        var model =
+                EditedSamples.load(
+                        "iron-rsl",
+                        "epochLength() > 2L * maxDelay()",
+                        "$0 - 1",
+                        "heartbeatTime(leader, bounds) + maxDelay()",
+                        "$0 - 1",
+                        "2L * maxDelay() + proposalTime(opn)",
+                        "$0 - 1",
+                        "clock < self.nextHeartbeatTime()",
+                        "$0 + 1",
+                        "clock >= deadline",
+                        "$0 + 1");
+        var broken =
+                List.of(
+                        "LongTimerOutlastsPhase1",
+                        "ViewSpreadsInTime",
+                        "SlotIsLearnedInTime",
+                        "HeartbeatIsInTime",
+                        "ProposesInTime");
+        var request =
+                ProofRequest.DEFAULT
+                        .withProperties(Values.append(broken, "Phase1EndsInTime"))
+                        .withAssumedLemmas(true)
+                        .withCounterexampleSearch(false);
+
+        var failures = prove(model, request).findings().livenessFailures();
+
+        assertEquals(
+                Set.copyOf(broken),
+                Set.copyOf(Values.map(failures, ProofFindings.LivenessFailure::claim)));
+    }
+}
