@@ -49,7 +49,10 @@ public record ConfiguredModel(
 
     /// Returns this model at the bounds of another instance, which has no command line.
     public ConfiguredModel atBoundsOf(Instance otherInstance) {
+        // The trace of a missed deadline may need clocks that run past the last tick.
+        var otherClocks = otherInstance.setup().faults().clocks();
         return otherInstance.bounds().equals(instance.bounds())
+                        && otherClocks.equals(instance.setup().faults().clocks())
                 ? this
                 : new ConfiguredModel(modelNameOrPath, loadedModel, otherInstance, searchPlan, "");
     }

@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.state.Page;
 import dev.ironwright.workbench.theme.Theme;
+import dev.ironwright.workbench.trace.model.FieldDiff;
 
 import javafx.scene.input.KeyCode;
 
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Shows proofs about clocks, and their failures.
 class ClockProofWindowTest {
@@ -47,7 +50,7 @@ class ClockProofWindowTest {
                         return to(new Owner(until)).send(at.host(Holder.class), new Lease(until));
                     }
                 }
-                record Take(Bounds bounds) implements Receive<Holder, Lease> {
+                record Take(Clock now, Bounds bounds) implements Receive<Holder, Lease> {
                     public Outcome<Holder> step(Holder self, Packet<Lease> in, Local at) {
                         return to(new Holder(in.message().until - bounds.skew));
                     }
@@ -95,13 +98,18 @@ class ClockProofWindowTest {
         return text(window, ".claims-page");
     }
 
-    private static void assertTraceShowsClocks(OpenWindow window, String screenshot) {
+    private static void assertTraceShowsClocks(
+            OpenWindow window, int leastOwnerTick, String screenshot) {
         window.click("#claim-details .open-trace");
         window.await(window.model().pageProperty(), Page.TRACE::equals);
         Fx.awaitPulses(2);
         window.screenshot(screenshot);
-        var shown = Fx.call(window.model().trace().displayedTraceProperty()::get).orElseThrow();
-        assertEquals(2, shown.trace().initial().environment().orElseThrow().clocks().size());
+        assertTrue(text(window, ".state .card").contains("clocks"));
+        var shown = Fx.call(window.model().trace().stateCardsProperty()::get).getLast();
+        assertEquals(List.of("owner0", "holder0"), Values.map(shown.fieldDiffs(), FieldDiff::name));
+        assertTrue(
+                Integer.parseInt(shown.fieldDiffs().getFirst().valueText()) >= leastOwnerTick,
+                shown::toString);
     }
 
     @Tag("long")
@@ -122,7 +130,7 @@ class ClockProofWindowTest {
             ProofWindowTest.disableLemmaSearch(window);
             var report = proveAndShow(window, "Exclusive", "proof-clock-not-inductive");
             assertNothingIsGreen(window);
-            assertTraceShowsClocks(window, "proof-clock-not-inductive-trace");
+            assertTraceShowsClocks(window, 40, "proof-clock-not-inductive-trace");
             assertTrue(report.contains("environment.clocks[owner0]: "), report);
         }
     }
@@ -133,7 +141,7 @@ class ClockProofWindowTest {
         try (var window = open(PERMIT.replace(" - bounds.skew", ""))) {
             proveAndShow(window, "Exclusive", "proof-skew-violated");
             assertEquals(ClaimVerdict.VIOLATED, verdict(window, "Exclusive"));
-            assertTraceShowsClocks(window, "proof-skew-violated-trace");
+            assertTraceShowsClocks(window, 3, "proof-skew-violated-trace");
         }
     }
 
@@ -150,12 +158,13 @@ class ClockProofWindowTest {
 
     @Tag("long")
     @Test
-    void missedDeadlineOpensAsATrace() throws IOException {
-        try (var window = open(PERMIT.replace("due() { return 2", "due() { return 1"))) {
+    void deadlineThatIsMissedAfterTheLastTickOpensAsATrace() throws IOException {
+        var slow = PERMIT.replace("period() { return 2", "period() { return 9");
+        try (var window = open(slow.replace("due() { return 2", "due() { return 8"))) {
             selectDeadline(window);
             proveAndShow(window, "IsLent", "proof-deadline-missed");
             assertEquals(ClaimVerdict.VIOLATED, verdict(window, "IsLent"));
-            assertTraceShowsClocks(window, "proof-deadline-missed-trace");
+            assertTraceShowsClocks(window, 9, "proof-deadline-missed-trace");
         }
     }
 

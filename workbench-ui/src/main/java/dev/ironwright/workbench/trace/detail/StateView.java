@@ -258,7 +258,7 @@ public final class StateView extends VBox {
                                         styledText(truncate(oldValue), "field-before"),
                                         styledText(" → ", "field-sign")));
         addValue(textFlow, field.valueText());
-        if (field.nestingDepth() == 0 && !field.name().isEmpty() && card.belongsToModel()) {
+        if (field.nestingDepth() == 0 && !field.name().isEmpty() && card.isWatchable()) {
             watchList.ifPresent(presentWatchList ->
                     makeWatchable(
                             textFlow,

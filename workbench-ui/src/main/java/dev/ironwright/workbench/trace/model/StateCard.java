@@ -2,13 +2,15 @@ package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.HostId;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The fields of one host, or the shared or ghost variables, compared with the previous state.
+/// One host, the shared or ghost variables, or the clocks, compared with the previous state.
 ///
 /// @param roleIndex the index of the host's role, which selects its colour, or -1 for variables
 public record StateCard(String name, int roleIndex, List<FieldDiff> fieldDiffs) {
@@ -16,8 +18,8 @@ public record StateCard(String name, int roleIndex, List<FieldDiff> fieldDiffs) 
     static final String SHARED_CARD_NAME = "shared variables";
     static final String GHOST_CARD_NAME = "ghost variables";
 
-    /// Returns false for the cards of a specification.
-    public boolean belongsToModel() {
+    /// Returns false for the clocks, and for the cards of a specification.
+    public boolean isWatchable() {
         return roleIndex >= 0 || name.equals(SHARED_CARD_NAME) || name.equals(GHOST_CARD_NAME);
     }
 
@@ -63,7 +65,33 @@ public record StateCard(String name, int roleIndex, List<FieldDiff> fieldDiffs) 
                                         GHOST_CARD_NAME,
                                         stateBefore.flatMap(GlobalState::ghost),
                                         value)));
+        stateAfter
+                .environment()
+                .filter(it -> !it.clocks().isEmpty())
+                .ifPresent(it ->
+                        cards.add(
+                                ofClocks(
+                                        stateBefore.flatMap(GlobalState::environment).orElse(it),
+                                        it)));
         return cards;
+    }
+
+    private static StateCard ofClocks(Environment before, Environment after) {
+        var readings = new ArrayList<FieldDiff>();
+        after.clocks()
+                .forEach((host, clock) -> {
+                    var oldText =
+                            Optional.of(before.clock(host))
+                                    .filter(it -> !it.equals(clock))
+                                    .map(Clock::toString);
+                    var kind =
+                            oldText.isEmpty()
+                                    ? FieldDiff.ChangeKind.SAME
+                                    : FieldDiff.ChangeKind.CHANGED;
+                    readings.add(
+                            new FieldDiff(0, host.toString(), clock.toString(), oldText, kind));
+                });
+        return new StateCard("clocks", -1, readings);
     }
 
     static StateCard ofVariables(String name, Optional<Object> valueBefore, Object value) {
