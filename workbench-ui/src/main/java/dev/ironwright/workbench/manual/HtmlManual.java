@@ -44,6 +44,7 @@ public final class HtmlManual {
                     "spark",
                     "proofs",
                     "quorum-proofs",
+                    "leases",
                     "contracts",
                     "liveness-proofs",
                     "induction",
