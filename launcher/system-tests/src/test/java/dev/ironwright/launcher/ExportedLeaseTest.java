@@ -107,6 +107,14 @@ class ExportedLeaseTest {
     }
 
     @Test
+    @Tag("integration")
+    void missingServersAreExplained() throws IOException {
+        assertGap(
+                "Request has no timer to configure",
+                lease("record Request()", "record Request(Clock now)"));
+    }
+
+    @Test
     @Tag("long")
     void millisecondsAreNotCovered() throws IOException {
         assertGap(

@@ -63,6 +63,14 @@ record SkewCoverage(ServerCoverage servers, Instance running, AssumedSkew skew) 
     }
 
     private Optional<String> serverGap() {
+        if (servers.generated().server().isEmpty()) {
+            var cause =
+                    servers.generated()
+                            .missingServerNotice()
+                            .map(it -> ". " + it.replaceFirst("\\.$", ""));
+            return Optional.of(
+                    "only servers have clocks that preserve the skew" + cause.orElse(""));
+        }
         if (!ServerClocks.preserveSkew(servers.generated())) {
             return Optional.of("the servers' clocks do not preserve the skew of the proof");
         }
