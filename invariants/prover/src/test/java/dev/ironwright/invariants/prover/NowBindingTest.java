@@ -105,6 +105,10 @@ class NowBindingTest {
         assertProved(report);
         assertEquals(Set.of("Rings", "StartIsPast"), Set.copyOf(report.provedClaims()));
         assertTrue(report.assumptions().contains(NowBinding.ASSUMPTION));
+        assertTrue(
+                report.omittedClaims()
+                        .keySet()
+                        .containsAll(Set.of("RingsOnlyIfSet", "StartIsNatural")));
         assertTrue(report.statistics().comparisonCount() > 0);
         assertFalse(report.coversAnyClock());
     }
