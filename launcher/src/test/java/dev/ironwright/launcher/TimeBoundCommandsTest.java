@@ -70,7 +70,7 @@ class TimeBoundCommandsTest {
                 0,
                 "the clock of `host.id()` reads at most `bounds.period()`",
                 "apply from the start: Prompt: The bell is prompt.",
-                "waits at most `bounds.period` ticks");
+                "`bounds.period` for an enabled fair action");
         assertFalse(run.out().contains("from some point on"), run::toString);
         var json = Run.of("prove", write(BELL), "--property", "InTime", "--format", "json");
         assertReports(json, 0, "\"bound\"", "reads at most `bounds.period()`");
@@ -83,6 +83,7 @@ class TimeBoundCommandsTest {
                 Run.of("prove", file, "--liveness"),
                 16,
                 "Prompt: the period is 2 ticks",
+                "Without fairDelivery, the delay applies to no packet.",
                 "due at tick 1, but is still pending when the clock of host0 reads 2");
         assertReports(
                 Run.of(

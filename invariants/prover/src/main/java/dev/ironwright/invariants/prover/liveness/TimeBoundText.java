@@ -25,7 +25,7 @@ public record TimeBoundText(Methods methods) {
     public String limitsOf(ClaimType assumption) {
         var period = methods.resultTextOf(assumption.record(), Timely.class, "period");
         var delay = methods.resultTextOf(assumption.record(), Timely.class, "delay");
-        return "Under %s, an enabled fair action waits at most `%s` ticks of any clock, and a fair delivery at most `%s`."
+        return "Under %s, the longest wait, in ticks of any clock, is `%s` for an enabled fair action and `%s` for a fair delivery."
                 .formatted(assumption.name(), period, delay);
     }
 }

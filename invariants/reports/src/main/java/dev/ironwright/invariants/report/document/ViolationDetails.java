@@ -19,6 +19,8 @@ import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Deadline;
+import dev.ironwright.protocols.Fairness;
+import dev.ironwright.protocols.Timed;
 import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
@@ -90,6 +92,14 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                     1,
                     "The work is due at tick %s, but is still pending when the clock of %s reads %s."
                             .formatted(deadline.due(), host, deadline.time().clock(host)));
+        }
+        if (violation.tuple() instanceof Timed) {
+            boolean limitsDelivery = instance.setup().fairness().contains(new Fairness.Delivery());
+            out.addDetail(
+                    "Only fair steps have a limit."
+                            + (limitsDelivery
+                                    ? ""
+                                    : " Without fairDelivery, the delay applies to no packet."));
         }
     }
 
