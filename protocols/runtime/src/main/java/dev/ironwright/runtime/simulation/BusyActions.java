@@ -59,7 +59,8 @@ public final class BusyActions {
                             + String.join(", ", names)
                             + ". Add a condition that ends the repetition, or mark the action that"
                             + " starts it with @Triggered(Trigger.TIMEOUT) or"
-                            + " @Triggered(Trigger.PERIODIC).");
+                            + " @Triggered(Trigger.PERIODIC). An action that reads a clock has no"
+                            + " timer, so it needs a condition.");
         } catch (RuntimeException | AssertionError | StackOverflowError _) {
             // A real server reports this itself, and may have classes that the trial lacks.
             return Optional.empty();
