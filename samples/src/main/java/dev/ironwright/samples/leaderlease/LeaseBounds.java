@@ -19,7 +19,7 @@ interface LeaseBounds {
 
     @Assumed(
             "There is no partition. The arbiter acts within maxPeriod ticks, and packets arrive"
-                + " within maxDelay.")
+                    + " within maxDelay.")
     record Synchrony(Bounds bounds) implements Timely {
         @Override
         public int period() {

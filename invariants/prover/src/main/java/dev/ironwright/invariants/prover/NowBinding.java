@@ -2,7 +2,6 @@ package dev.ironwright.invariants.prover;
 
 import dev.ironwright.invariants.internal.advice.Advice;
 import dev.ironwright.protocols.Setup;
-import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.protocols.model.ClaimType;

@@ -242,7 +242,7 @@ class TimeTrapsTest {
                         "no fault delays",
                         ".mayStop()",
                         ".mayStop().faults(new Faults().crashes(Host.class, bounds.large(), it ->"
-                            + " it)).fairRestart()"),
+                                + " it)).fairRestart()"),
                 trap(
                         "a partition",
                         "Arrives",
@@ -308,7 +308,7 @@ class TimeTrapsTest {
                         "are positive",
                         "return bounds.ticks;",
                         "if (bounds.large() > 0) throw new IllegalStateException(); return"
-                            + " bounds.ticks;"),
+                                + " bounds.ticks;"),
                 trap(
                         "an overridden meaning",
                         "Counts",
@@ -321,7 +321,7 @@ class TimeTrapsTest {
                         "is enabled",
                         "implements Timely {",
                         "implements Timely, FairOnly { public boolean runs(HostId it) { return"
-                            + " it.index() < 40; }"));
+                                + " it.index() < 40; }"));
     }
 
     @ParameterizedTest

@@ -8,10 +8,11 @@ import dev.ironwright.protocols.Link;
 public final class Links {
     private Links() {}
 
+    static Value start(Value condition) {
+        return Value.composite(Link.Start.class, Value.Marker.TEXT, condition);
+    }
+
     static Value call(Value receiver, LibraryCall call) {
-        if (call.name().equals("link")) {
-            return Value.composite(Link.Start.class, Value.Marker.TEXT, call.argument(1));
-        }
         var host = call.arguments().size() == 2 ? call.argument(1) : Value.Marker.UNDEFINED;
         var helper =
                 switch (call.name()) {
