@@ -9,7 +9,9 @@ import dev.ironwright.protocols.model.Model;
 import dev.ironwright.protocols.model.NowClocks;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Decides whether a proof binds `@Now` components to clocks. That excludes executions of the
 /// checked model, so such a proof establishes only claims that rest on a [Timely] assumption.
@@ -48,11 +50,19 @@ final class NowBinding {
     }
 
     /// Omits the invariants of a bound model, which other readings may violate.
-    static List<String> reportedAmong(List<String> provedNames, TranslatedModel translated) {
+    ///
+    /// @param omittedClaims receives the reason for each of them
+    static List<String> reportedAmong(
+            Set<String> provedNames,
+            TranslatedModel translated,
+            Map<String, String> omittedClaims) {
         if (!NowClocks.isBound(translated.sizes().model())) {
-            return provedNames;
+            return List.copyOf(provedNames);
         }
         var timedNames = Values.map(translated.selection().livenessClaims(), ClaimType::name);
-        return Values.filter(provedNames, timedNames::contains);
+        provedNames.stream()
+                .filter(it -> !timedNames.contains(it))
+                .forEach(it -> omittedClaims.put(it, ClaimSelection.NOT_REQUESTED));
+        return provedNames.stream().filter(timedNames::contains).toList();
     }
 }
