@@ -4,6 +4,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 
 import dev.ironwright.invariants.report.TextFormat;
+import dev.ironwright.invariants.report.text.LineWrapper;
 import dev.ironwright.launcher.cli.common.CommandFailure;
 import dev.ironwright.launcher.cli.common.ExitCode;
 import dev.ironwright.launcher.cli.common.ModelChoice.LoadedModel;
@@ -176,6 +177,8 @@ record LocalClusterRun(
             checkRequest(hostCode, servers, parameters);
         }
         RunCommand.warnOfBusyActions(hostCode, servers, parameters, console);
+        SingleHosts.warnings(loadedModel.instance(), servers)
+                .forEach(it -> console.printErr(LineWrapper.wrap("Warning: " + it, "")));
     }
 
     private void checkRequest(
