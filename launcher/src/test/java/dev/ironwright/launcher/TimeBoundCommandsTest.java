@@ -83,7 +83,7 @@ class TimeBoundCommandsTest {
                 Run.of("prove", file, "--liveness"),
                 16,
                 "Prompt: the period is 2 ticks",
-                "Without fairDelivery, the delay applies to no packet.",
+                "Without fairDelivery in the setup, the delay applies to no packet.",
                 "due at tick 1, but is still pending when the clock of host0 reads 2");
         assertReports(
                 Run.of(

@@ -60,7 +60,7 @@ public final class BusyActions {
                             + ". Add a condition that ends the repetition, or mark the action that"
                             + " starts it with @Triggered(Trigger.TIMEOUT) or"
                             + " @Triggered(Trigger.PERIODIC). An action that reads a clock has no"
-                            + " timer, so it needs a condition.");
+                            + " timer: store the tick of its next run, and skip until then.");
         } catch (RuntimeException | AssertionError | StackOverflowError _) {
             // A real server reports this itself, and may have classes that the trial lacks.
             return Optional.empty();

@@ -99,7 +99,8 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                     "Only fair steps have a limit."
                             + (limitsDelivery
                                     ? ""
-                                    : " Without fairDelivery, the delay applies to no packet."));
+                                    : " Without fairDelivery in the setup, the delay applies to no"
+                                            + " packet."));
         }
     }
 
