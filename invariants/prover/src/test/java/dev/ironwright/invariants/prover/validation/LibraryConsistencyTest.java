@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.io.MoreFiles;
 
@@ -23,11 +24,14 @@ import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Layout;
 import dev.ironwright.invariants.prover.value.Role;
+import dev.ironwright.invariants.prover.value.SymbolicClocks;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.SymbolicMap;
 import dev.ironwright.invariants.prover.value.Translation;
 import dev.ironwright.invariants.prover.value.UnknownValues;
 import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Clock;
+import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Ghost;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Outcome;
@@ -127,6 +131,7 @@ class LibraryConsistencyTest {
         var type = examples.classNamed("Inputs");
         var role = new Role(examples.classNamed("Node"), Term.number(2), Value.Marker.UNDEFINED);
         var at = new Layout.HostContext(Layout.EMPTY.withRole(role), role, role.host(Terms.ZERO));
+        var clocks = new SymbolicClocks((_, index) -> Terms.plus(index, Terms.ONE));
         var inputs = new UnknownValues("", Map.of(), _ -> {}).read(type, "inputs", List.of());
         var attempt =
                 Failures.attempt(() ->
@@ -135,19 +140,24 @@ class LibraryConsistencyTest {
                                 type,
                                 example.methodName(),
                                 new Value.Internal(at),
-                                Value.composite(Ghost.HostStep.class)));
+                                Value.composite(Ghost.HostStep.class),
+                                new Value.Internal(new SymbolicClocks.View(at.layout(), clocks))));
         var value = attempt.result();
         var contract = new ContractFormula(evaluator, type);
         var isInconsistent = Failures.inAxiom(() -> violationSeenBy(contract, value));
 
         var all = type.getDeclaredMethod("all");
         var method =
-                type.getDeclaredMethod(example.methodName(), Local.class, Ghost.HostStep.class);
+                type.getDeclaredMethod(
+                        example.methodName(), Local.class, Ghost.HostStep.class, Environment.class);
         all.setAccessible(true);
         method.setAccessible(true);
         Function<String, Term> facts =
                 example.needsUnfolding() ? new Definitions(evaluator, true)::of : _ -> Terms.TRUE;
         var local = examples.loaded().model().within(Map.of(), Optional.empty()).local(0);
+        var time =
+                CounterexampleReader.environmentWith(
+                        Maps.toMap(local.role(), it -> new Clock(it.index() + 1)));
         for (var input : (List<?>) all.invoke(null)) {
             Translation.resetWork();
             var calls = new RealCalls(new Aggregates());
@@ -157,7 +167,7 @@ class LibraryConsistencyTest {
                     () -> "inconsistent for " + input);
             assertTrue(calls.satisfiesFacts(facts), () -> "a fact is false for " + input);
             try {
-                var result = method.invoke(input, local, null);
+                var result = method.invoke(input, local, null, time);
                 if (isComparable(value) && !calls.interpretation().satisfies(attempt.failure())) {
                     assertResult(result, value, input, facts);
                 }

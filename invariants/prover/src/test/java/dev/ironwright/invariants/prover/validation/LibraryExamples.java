@@ -60,6 +60,7 @@ record LibraryExamples(List<Example> all, Loaded loaded) {
             record Node(int n) {}
             record Ping(int n) implements Message {}
             enum Colour { RED, GREEN }
+            record Prompt(int period, int delay) implements Timely {}
             record Act() implements ReadInbox<Node, Ping> {
                 public Outcome<Node> step(Node self, Inbox<Ping> in, Local at) { return stay(); }
             }
@@ -106,7 +107,8 @@ record LibraryExamples(List<Example> all, Loaded loaded) {
                 var body = code.endsWith(";") ? code : "return " + code + ";";
                 examples.add(new Example(translator, line, name));
                 methods.append(
-                        "Object %s(Local at, Ghost.HostStep step) { %s }\n".formatted(name, body));
+                        "Object %s(Local at, Ghost.HostStep step, Environment time) { %s }\n"
+                                .formatted(name, body));
             }
         }
         var source = new SourceFile("Calls.java", MODEL.replace("METHODS", methods));
