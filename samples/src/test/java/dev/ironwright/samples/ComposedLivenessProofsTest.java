@@ -153,7 +153,7 @@ class ComposedLivenessProofsTest {
                     SuspicionIsSent ~ election().currentViewSuspectors().contains(myIndex) ~ false
                     ViewIsLeft ~ currentViewSuspectors().size() < c.quorum() ~ currentViewSuspectors().size() <= c.quorum()
                     RequestIsOverdue ~ ::requestsReceivedPrevEpochs, requestsReceivedThisEpoch) ~ ::requestsReceivedPrevEpochs, List.of())
-                    LeaderStaysInPhase2 ~ isLive(it)).count() >= bounds.quorum() ~ $0 - 1
+                    LeaderStaysInPhase2 ~ isLive(it)) .count() >= bounds.quorum() ~ $0 - 1
                     LeaderStarts ~ leads(it) && isLive(it) ~ leads(it)
                     AcceptorVotes ~ return !someHasLeft(replicas) ~ return true
                     """)
