@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.base.Splitter;
 import com.google.gson.JsonParser;
 
+import dev.ironwright.invariants.estimate.SymbolicTrial;
 import dev.ironwright.launcher.Main;
 
 import org.junit.jupiter.api.Tag;
@@ -45,7 +46,6 @@ class ExpectedJsonTest {
                     check-holds        | check lock --coverage
                     check-vacuous      | check lock --set lastEpoch=1
                     check-limit        | check lock --max-depth 3
-                    check-forecast     | check two-phase-commit --set resourceManagers=4 --max-states 500
                     check-symbolic     | check two-phase-commit --search symbolic --coverage
                     check-violated     | check lock:ignores-epochs
                     check-witness      | check lock:wrong-witness
@@ -75,6 +75,26 @@ class ExpectedJsonTest {
                     """)
     void jsonOfSearchCommandsMatchesGoldenFile(String name, String command) throws IOException {
         assertMatchesFile(name, run(command + " --workers 1 --format json"));
+    }
+
+    /// Without a budget of states, the trial would run only on a slow machine.
+    @Tag("integration")
+    @Test
+    void jsonOfAStoppedSearchHasAForecastAndASymbolicTrial() throws IOException {
+        var command = "check two-phase-commit --set resourceManagers=4 --max-states 500";
+        System.setProperty(SymbolicTrial.STATE_BUDGET_PROPERTY, "10000");
+        String output;
+        try {
+            output = run(command + " --workers 1 --format json");
+        } finally {
+            System.clearProperty(SymbolicTrial.STATE_BUDGET_PROPERTY);
+        }
+
+        var trial = JsonParser.parseString(output).getAsJsonObject().get("symbolicTrial");
+        assertEquals(
+                "{\"distinctStates\":1568,\"seconds\":<decimal>,\"conclusive\":true}",
+                normalize(trial.toString()));
+        assertMatchesFile("check-forecast", output.replace(trial.toString(), "null"));
     }
 
     @Tag("integration")
