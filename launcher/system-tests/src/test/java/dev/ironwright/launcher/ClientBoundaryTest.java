@@ -93,7 +93,12 @@ class ClientBoundaryTest {
 
     @Test
     void overflowFailsOnlyItsRequest() throws Exception {
-        try (var cluster = new BankCluster(code, folder, 1)) {
+        // The client resends a request whose reply is slow, so a duplicate must not add again.
+        var idempotent =
+                BankCluster.compile(
+                        folder.resolve("classes"),
+                        source -> ModelVersions.edited(source, "self.total + Integer", "Integer"));
+        try (var cluster = new BankCluster(idempotent, folder, 1)) {
             cluster.ask("Enqueue 1");
             BankCluster.await(() -> cluster.ask("Add 0").equals("Total[total=1]"));
             assertThrows(RequestFailedException.class, () -> cluster.ask("Add 2147483647"));
