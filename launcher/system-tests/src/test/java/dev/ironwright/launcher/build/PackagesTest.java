@@ -84,6 +84,7 @@ class PackagesTest {
         var environment = new HashMap<String, String>();
         environment.put("IRONWRIGHT_START_CACHE", "");
         environment.put("XDG_CACHE_HOME", folder.toString());
+        environment.put("PATH", pathWithNormalPriority());
         check(startScript, environment);
         while (ProcessHandle.allProcesses()
                 .anyMatch(it -> it.info().commandLine().orElse("").contains(startScript + " "))) {
@@ -93,6 +94,15 @@ class PackagesTest {
         environment.put("IRONWRIGHT_JAVA_OPTS", "-Xlog:class+load:stderr");
         var output = check(startScript, environment);
         assertTrue(output.contains("dev.ironwright.launcher.Main source: shared objects file"));
+    }
+
+    /// Returns a `PATH` whose `nice` keeps the priority. At the lowest priority, the training
+    /// would get almost no processor time while other tests run.
+    private String pathWithNormalPriority() throws IOException {
+        var bin = Files.createDirectory(folder.resolve("bin"));
+        var nice = Files.writeString(bin.resolve("nice"), "#!/bin/sh\nshift 2\nexec \"$@\"\n");
+        assertTrue(nice.toFile().setExecutable(true));
+        return bin + ":" + System.getenv("PATH");
     }
 
     @Test
