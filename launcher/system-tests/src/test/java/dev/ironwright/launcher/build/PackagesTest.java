@@ -97,7 +97,7 @@ class PackagesTest {
     }
 
     /// Returns a `PATH` whose `nice` keeps the priority. At the lowest priority, the training
-    /// would get almost no processor time while other tests run.
+    /// would get almost no CPU time while other tests run.
     private String pathWithNormalPriority() throws IOException {
         var bin = Files.createDirectory(folder.resolve("bin"));
         var nice = Files.writeString(bin.resolve("nice"), "#!/bin/sh\nshift 2\nexec \"$@\"\n");
