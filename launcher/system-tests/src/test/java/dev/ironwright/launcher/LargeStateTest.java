@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
@@ -146,10 +148,17 @@ class LargeStateTest {
         return matcher.group(1);
     }
 
+    /// Returns a server's status, and asks again for as long as the server is too busy to answer.
     private static JsonObject status(OperatedCluster cluster, int server) throws IOException {
         int port = Objects.requireNonNull(cluster.running.get(server)).statusPort().orElseThrow();
         var url = URI.create("http://127.0.0.1:" + port + "/status.json").toURL();
-        try (var in = url.openConnection(Proxy.NO_PROXY).getInputStream()) {
+        long end = System.nanoTime() + OperatedCluster.PATIENCE.toNanos();
+        var connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+        while (connection.getResponseCode() == HTTP_UNAVAILABLE && System.nanoTime() < end) {
+            connection.disconnect();
+            connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+        }
+        try (var in = connection.getInputStream()) {
             return JsonParser.parseString(new String(in.readAllBytes(), UTF_8)).getAsJsonObject();
         }
     }
