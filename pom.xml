@@ -416,7 +416,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${quick.jvm} ${tests.collector} ${tests.pages} -XX:InitialRAMPercentage=4 -XX:ReservedCodeCacheSize=240m ${tests.jvm}</argLine>
+            <argLine>${quick.jvm} ${tests.collector} ${tests.pages} -XX:InitialRAMPercentage=4 -XX:ReservedCodeCacheSize=240m -XX:-OmitStackTraceInFastThrow ${tests.jvm}</argLine>
             <!-- The longest tests sort last; starting them first balances the cores. -->
             <runOrder>reversealphabetical</runOrder>
             <forkCount>${tests.forks}</forkCount>

@@ -52,10 +52,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- The checker stores states off-heap. The other options limit JIT compilation,
-               which competes with a search for cores. -->
+          <!-- The checker stores states off-heap, and reports where a model throws. The other
+               options limit JIT compilation, which competes with a search for cores. -->
           <argLine>
-            --enable-native-access=ALL-UNNAMED
+            --enable-native-access=ALL-UNNAMED -XX:-OmitStackTraceInFastThrow
             -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=1800
             -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=400000
             -XX:InlineSmallCode=500 -XX:FreqInlineSize=80 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5
