@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.util.stream.Collectors.toMap;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Plan;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -236,6 +239,37 @@ class EstimateTest {
         var report = Checker.check(free, plan, new Control(), Progress.Listener.SILENT);
         assertEquals(List.of("Worker.sent"), report.remarks().forecast().orElseThrow().growing());
         assertEquals(Double.POSITIVE_INFINITY, report.remarks().forecast().get().states());
+    }
+
+    /// Counts without a guard. One step outlasts the first timeout of the detection.
+    static final class SlowCounter implements Protocol<SlowCounter.NoBounds> {
+        record NoBounds() {}
+
+        record Counter(int count) {}
+
+        @Override
+        public Setup setup(NoBounds bounds) {
+            return new Setup().hosts(Counter.class, 1, _ -> Outcome.to(new Counter(0)));
+        }
+
+        record Increment() implements HostAction<Counter> {
+            @Override
+            public Outcome<Counter> step(Counter self, Local at) {
+                if (self.count == 100) {
+                    Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(1));
+                }
+                return to(new Counter(self.count + 1));
+            }
+        }
+    }
+
+    @Tag("integration")
+    @Test
+    void forecastListsUnboundedFieldOfASlowModel() {
+        var slow = Model.of(SlowCounter.class).within(Map.of(), Optional.empty());
+        var plan = Plan.DEFAULT.withMaxStates(20);
+        var report = Checker.check(slow, plan, new Control(), Progress.Listener.SILENT);
+        assertEquals(List.of("Counter.count"), report.remarks().forecast().orElseThrow().growing());
     }
 
     @Test

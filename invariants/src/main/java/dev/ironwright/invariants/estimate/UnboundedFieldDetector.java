@@ -13,6 +13,7 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.MistakeException;
 import dev.ironwright.protocols.model.Records;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,10 +38,18 @@ public final class UnboundedFieldDetector {
     /// growing before the last one.
     private static final int PHASE_COUNT = 8;
 
-    private static final long TIMEOUT_NANOS = 1_000_000_000;
+    /// The number of phases in which a field must grow to be reported.
+    private static final int MIN_PHASE_COUNT = PHASE_COUNT / 2 + 1;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    /// Applies while a field keeps growing, but has not yet done so for enough phases. A search
+    /// that was cancelled or ran out of a resource gets no extension.
+    private static final Duration EXTENDED_TIMEOUT = Duration.ofSeconds(5);
 
     private static final ScopedValue<Boolean> IS_DISABLED = ScopedValue.newInstance();
 
+    private final Duration maxTimeout;
     private final Tables transitionTables;
     private final Monitor claimMonitor;
     private final Row[] transitionRows;
@@ -49,7 +58,8 @@ public final class UnboundedFieldDetector {
     private final Map<String, Long> maxSizesByField = new TreeMap<>();
     private final Map<String, boolean[]> growthPhasesByField = new TreeMap<>();
 
-    private UnboundedFieldDetector(Instance instance) {
+    private UnboundedFieldDetector(Instance instance, Duration maxTimeout) {
+        this.maxTimeout = maxTimeout;
         transitionTables = new Tables(instance);
         claimMonitor = new ClaimMonitor(transitionTables);
         transitionRows = new Row[transitionTables.rowsAtMost()];
@@ -66,12 +76,17 @@ public final class UnboundedFieldDetector {
     /// limit stopped.
     public static Report addForecast(Report report) {
         var forecast = report.remarks().forecast();
-        if (!(report.verdict() instanceof Verdict.HoldsWithin)
+        if (!(report.verdict() instanceof Verdict.HoldsWithin stopped)
                 || forecast.isEmpty()
                 || IS_DISABLED.isBound()) {
             return report;
         }
-        var growingFieldNames = findGrowingFieldsWithTimeout(report.instance());
+        var maxTimeout =
+                switch (stopped.limit()) {
+                    case DEPTH, STATES -> EXTENDED_TIMEOUT;
+                    default -> TIMEOUT;
+                };
+        var growingFieldNames = findGrowingFieldsWithTimeout(report.instance(), maxTimeout);
         return growingFieldNames.isEmpty()
                 ? report
                 : report.withForecast(
@@ -81,7 +96,8 @@ public final class UnboundedFieldDetector {
     /// Runs the model randomly for a limited time, and returns the names of the fields whose
     /// values keep growing. If there are none, returns the message types whose packets keep
     /// accumulating.
-    private static List<String> findGrowingFieldsWithTimeout(Instance instance) {
+    private static List<String> findGrowingFieldsWithTimeout(
+            Instance instance, Duration maxTimeout) {
         var fieldNames = new ArrayList<String>();
         var thread =
                 Thread.ofPlatform()
@@ -89,13 +105,14 @@ public final class UnboundedFieldDetector {
                         .name("growing fields")
                         .start(() -> {
                             var growingFieldNames =
-                                    new UnboundedFieldDetector(instance).runRandomExecution();
+                                    new UnboundedFieldDetector(instance, maxTimeout)
+                                            .runRandomExecution();
                             synchronized (fieldNames) {
                                 fieldNames.addAll(growingFieldNames);
                             }
                         });
         try {
-            thread.join(2 * TIMEOUT_NANOS / 1_000_000); // a step may never return
+            thread.join(maxTimeout.plus(TIMEOUT)); // a step may never return
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -111,28 +128,39 @@ public final class UnboundedFieldDetector {
                     transitionTables.initial().stream()
                             .filter(it -> claimMonitor.admits(Arrival.at(it)))
                             .findFirst();
-            long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+            long startNanos = System.nanoTime();
             var state = initialState.orElse(null);
             while (state != null
                     && stepCount < MAX_EXECUTION_STEPS
-                    && System.nanoTime() - deadlineNanos < 0) {
+                    && System.nanoTime() - startNanos < timeoutAfter(stepCount).toNanos()) {
                 state = randomSuccessor(state, stepCount++).orElse(null);
             }
-            return state == null ? List.of() : growingFields(stepCount);
+            int phaseCount = phasesIn(stepCount);
+            return state == null || phaseCount < MIN_PHASE_COUNT
+                    ? List.of()
+                    : growingFields(phaseCount);
         } catch (MistakeException _) {
             return List.of(); // the search did not reach this error, so it is not reported
         }
     }
 
-    private List<String> growingFields(int stepCount) {
+    private Duration timeoutAfter(int stepCount) {
+        int phaseCount = phasesIn(stepCount);
+        boolean isUndecided = phaseCount > 0 && phaseCount < MIN_PHASE_COUNT;
+        return isUndecided && !growingFields(phaseCount).isEmpty() ? maxTimeout : TIMEOUT;
+    }
+
+    private static int phasesIn(int stepCount) {
+        return stepCount * PHASE_COUNT / MAX_EXECUTION_STEPS;
+    }
+
+    private List<String> growingFields(int phaseCount) {
         long largestBound = largestMagnitudeIn(transitionTables.instance().bounds());
-        int phaseCount = stepCount * PHASE_COUNT / MAX_EXECUTION_STEPS;
         var growingFieldNames =
                 growthPhasesByField.entrySet().stream()
                         .filter(fieldEntry ->
-                                phaseCount > PHASE_COUNT / 2
-                                        && maxSizesByField.getOrDefault(fieldEntry.getKey(), 0L)
-                                                > largestBound)
+                                maxSizesByField.getOrDefault(fieldEntry.getKey(), 0L)
+                                        > largestBound)
                         .filter(fieldEntry -> grewInEveryPhase(fieldEntry.getValue(), phaseCount))
                         .map(Map.Entry::getKey)
                         .toList();
@@ -202,10 +230,9 @@ public final class UnboundedFieldDetector {
     private void recordSize(String fieldName, long size, int stepNumber) {
         if (size > maxSizesByField.getOrDefault(fieldName, 0L)) {
             maxSizesByField.put(fieldName, size);
-            growthPhasesByField
-                            .computeIfAbsent(fieldName, _ -> new boolean[PHASE_COUNT])[
-                            stepNumber * PHASE_COUNT / MAX_EXECUTION_STEPS] =
-                    true;
+            var grewInPhase =
+                    growthPhasesByField.computeIfAbsent(fieldName, _ -> new boolean[PHASE_COUNT]);
+            grewInPhase[phasesIn(stepNumber)] = true;
         }
     }
 
