@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/// Compares `NOTICE` with the launcher's class path. `PackagesTest` compares it with the packages.
+/// Compares `NOTICE` with the launcher's class path. A long test compares it with the packages.
 class NoticeTest {
 
     @Test
