@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// A warning about a correct sample would teach users to ignore warnings.
-@Tag("integration")
+@Tag("long")
 class SampleWarningsTest {
 
     /// The solution of a puzzle is a counterexample, and the philosophers deadlock.

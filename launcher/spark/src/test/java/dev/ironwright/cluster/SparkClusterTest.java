@@ -12,6 +12,7 @@ import dev.ironwright.invariants.Checker;
 import dev.ironwright.protocols.model.Instance;
 
 import org.apache.spark.SparkConf;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class SparkClusterTest {
     /// A worker is killed while the first level of at least this depth is being expanded.
     private static final int KILL_DEPTH = 4;
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({
         "paxos-votes, maxBallot, 2, 185369, 25",

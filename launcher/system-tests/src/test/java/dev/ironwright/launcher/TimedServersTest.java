@@ -76,6 +76,7 @@ class TimedServersTest {
         }
     }
 
+    @Tag("long")
     @Test
     void journalsReplayAfterTimersAreAddedOrRemoved() throws IOException {
         var timed = timedCode();

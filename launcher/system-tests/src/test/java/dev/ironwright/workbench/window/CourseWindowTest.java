@@ -56,7 +56,7 @@ class CourseWindowTest {
         LaptopScreen.capture(window, "lab-counterexample");
     }
 
-    @Tag("integration")
+    @Tag("long")
     @Test
     void studentGoesFromTheStartPageToFullMarksInThePaxosLab() throws IOException {
         var solution = Files.readString(SOLUTIONS_FOLDER.resolve("paxos/Rules.java"));
