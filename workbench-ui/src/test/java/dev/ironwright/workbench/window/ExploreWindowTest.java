@@ -124,6 +124,20 @@ class ExploreWindowTest {
             assertTrue(later.stream().noneMatch(ActionListRow.StepEntry.class::isInstance));
             Fx.run(() -> window.tab(2));
             window.screenshot("74-random-steps");
+        }
+    }
+
+    @Test
+    void undeliverablePacketsAreShownOnRequestAndThePathMenuHasAFilter() {
+        try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
+            explore(window, "raft");
+            // Two candidates of one term do not accept each other's requests for a vote.
+            for (var server : List.of("server0", "server1")) {
+                window.click("#host-" + server + " .host-timeout");
+                settle(window);
+            }
+            Fx.run(() -> window.tab(2));
+            var choices = window.model().explore().actionList();
             int visibleCount = Fx.call(() -> choices.visiblePackets().get().size());
             window.click("#idle-packets");
             window.until("all packets", () -> choices.visiblePackets().get().size() > visibleCount);
