@@ -2,6 +2,7 @@ package dev.ironwright.explorer.ids;
 
 import com.google.common.base.Equivalence;
 
+import dev.ironwright.explorer.equivalence.EqualsHash;
 import dev.ironwright.protocols.model.Mistake;
 
 import org.jspecify.annotations.Nullable;
@@ -32,10 +33,14 @@ public final class Interner {
     /// An open-addressing hash table from each word to its id plus 1.
     private volatile AtomicIntegerArray idsByWord = new AtomicIntegerArray(32);
 
-    /// A value and its hash code.
-    private final class Key {
+    /// A value and its hash code. The map stores many keys with one hash code in a tree, which it
+    /// orders with [#compareTo]. Only those keys pay for a second hash.
+    private final class Key implements Comparable<Key> {
         private final @Nullable Object value;
         private final int hashCode;
+
+        /// Zero until it is needed. Threads that race write the same number.
+        private int secondHash;
 
         Key(@Nullable Object value) {
             this.value = value;
@@ -51,6 +56,21 @@ public final class Interner {
         public int hashCode() {
             return hashCode;
         }
+
+        /// Equivalent values are equal, so they compare as 0. The map tolerates other ties.
+        @Override
+        public int compareTo(Key other) {
+            return Integer.compare(secondHash(), other.secondHash());
+        }
+
+        private int secondHash() {
+            int hash = secondHash;
+            if (hash == 0) {
+                hash = EqualsHash.of(value);
+                secondHash = hash;
+            }
+            return hash;
+        }
     }
 
     /// @param slotName a name that salts the hashes, so that a value hashes differently in each
@@ -59,7 +79,7 @@ public final class Interner {
         this(slotName, Equivalence.equals());
     }
 
-    /// @param equivalence decides which values share an id
+    /// @param equivalence decides which values share an id; it must imply `equals`
     public Interner(String slotName, Equivalence<Object> equivalence) {
         this.equivalence = equivalence;
         this.slotName = slotName;
