@@ -130,7 +130,7 @@ public record GeneratedProject(
         var path = RepositoryFiles.GITIGNORE;
         try {
             if (!Files.exists(folder.resolve(path))
-                    || new ProjectWriter(folder).wasGenerated(path)) {
+                    || new ProjectWriter(folder).generatedPaths().contains(path)) {
                 return this;
             }
         } catch (IOException e) {

@@ -45,8 +45,9 @@ public record HandWritten(Map<String, String> changed, Map<String, String> added
             for (var path : writer.editedPaths(project.files())) {
                 changedFiles.put(path, readText(projectFolder.resolve(path)));
             }
+            var generatedPaths = writer.generatedPaths();
             for (var path : javaFilePaths(projectFolder, MAIN_SOURCE_FOLDER)) {
-                if (!writer.wasGenerated(path) && project.file(path).isEmpty()) {
+                if (!generatedPaths.contains(path) && project.file(path).isEmpty()) {
                     addedFiles.put(path, readText(projectFolder.resolve(path)));
                 }
             }

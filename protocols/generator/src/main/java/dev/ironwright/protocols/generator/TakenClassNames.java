@@ -36,7 +36,7 @@ public final class TakenClassNames {
     public TakenClassNames(Path folder, Class<?> protocol) {
         protocolName = protocol.getSimpleName();
         try {
-            var generatedPaths = new ProjectWriter(folder).generatedDigests().keySet();
+            var generatedPaths = new ProjectWriter(folder).generatedPaths();
             earlierClasses.addAll(classesAt(generatedPaths.stream()));
             if (generatedPaths.isEmpty()) {
                 return;
