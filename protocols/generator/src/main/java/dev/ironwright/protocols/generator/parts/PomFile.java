@@ -33,7 +33,9 @@ record PomFile(
 
     private boolean usesLibrary(String packagePrefix) {
         // A string literal that starts with the package's name is not a use.
-        var usage = Pattern.compile("(?<!\")" + Pattern.quote(packagePrefix + "."));
+        // A pattern that starts with a literal is much faster to search for.
+        var name = Pattern.quote(packagePrefix + ".");
+        var usage = Pattern.compile(name + "(?<!\"" + name + ")");
         return sourceTexts.stream().anyMatch(sourceText -> usage.matcher(sourceText).find());
     }
 
