@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.internal;
 
+import com.google.common.base.CharMatcher;
+
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,6 +28,9 @@ public final class Spaces {
 
     /// Like [#normalize], but preserves the contents of string and character literals.
     public static String normalizeOutsideQuotes(String text) {
+        if (CharMatcher.ascii().matchesAllOf(text)) {
+            return text;
+        }
         return LITERAL_OR_TEXT
                 .matcher(text)
                 .replaceAll(match ->
