@@ -114,7 +114,9 @@ public record MemoryCompiler(List<String> options, List<Path> classPath, Names n
         return read(sources, Map.of(), taskReader);
     }
 
-    <T> T read(
+    /// Like [#read(List, Function)], with classes that the files may use, by binary name.
+    /// For internal use; this member is not public API.
+    public <T> T read(
             List<SourceFile> sources,
             Map<String, byte[]> compiledClasses,
             Function<JavaCompiler.CompilationTask, T> taskReader) {

@@ -31,7 +31,7 @@ public final class ExactText {
         return of(sources, name -> name.equals("Exact") ? exactClassName : name);
     }
 
-    /// Returns the rewritten files by path.
+    /// Returns the rewritten files by path. Unedited support classes need no rewriting.
     ///
     /// @param runtimeNameMapper maps the simple name of a runtime class to its name in the project
     public static Map<String, String> of(
@@ -40,7 +40,7 @@ public final class ExactText {
                 sources.values().stream().anyMatch(it -> SHADOWED_MATH.matcher(it).find());
         var mathClassName = isMathShadowed ? "java.lang.Math" : "Math";
         return InMemory.withCompilationTask(
-                sources,
+                CompilerInput.of(sources),
                 Classpath.options(),
                 compilerTask ->
                         rewrite(
@@ -57,7 +57,7 @@ public final class ExactText {
             Map<String, String> sources, List<String> compilerOptions, String collectionsPackage) {
         var qualifierNames = new QualifierNames("Math", name -> collectionsPackage + "." + name);
         return InMemory.withCompilationTask(
-                sources,
+                new CompilerInput(sources, Map.of()),
                 compilerOptions,
                 compilerTask -> rewrite(sources, (JavacTask) compilerTask, qualifierNames, false));
     }

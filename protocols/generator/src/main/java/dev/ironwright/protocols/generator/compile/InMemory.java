@@ -6,6 +6,7 @@ import com.google.common.cache.CacheBuilder;
 import dev.ironwright.protocols.loader.MemoryCompiler;
 import dev.ironwright.protocols.loader.SourceFile;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,13 +38,18 @@ public final class InMemory {
         if (cachedResult != null) {
             return cachedResult;
         }
-        var compilation = compile(sources, Classpath.options());
+        var input = CompilerInput.of(sources);
+        var compilation = compile(input.sources(), Classpath.options(), input.classes());
         // A failure may be temporary: the compiler reports an interrupt as an unreadable class
         // file.
-        if (compilation.errors().isEmpty()) {
-            COMPILATION_CACHE.put(Map.copyOf(sources), compilation);
+        if (!compilation.errors().isEmpty()) {
+            return compilation;
         }
-        return compilation;
+        var classes = new HashMap<>(input.classes());
+        classes.putAll(compilation.classes());
+        var result = new Compiled(classes, List.of(), compilation.warnings());
+        COMPILATION_CACHE.put(Map.copyOf(sources), result);
+        return result;
     }
 
     /// Compiles these files, given by path.
@@ -74,10 +80,11 @@ public final class InMemory {
     /// Passes an unstarted compilation task for the files to the reader, and returns its
     /// result.
     static <T> T withCompilationTask(
-            Map<String, String> sources,
+            CompilerInput input,
             List<String> compilerOptions,
             Function<JavaCompiler.CompilationTask, T> taskFunction) {
-        return newCompiler(compilerOptions).read(toSourceFiles(sources), taskFunction);
+        return newCompiler(compilerOptions)
+                .read(toSourceFiles(input.sources()), input.classes(), taskFunction);
     }
 
     private static MemoryCompiler newCompiler(List<String> compilerOptions) {

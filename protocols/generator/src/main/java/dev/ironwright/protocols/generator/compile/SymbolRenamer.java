@@ -73,7 +73,7 @@ public final class SymbolRenamer extends TreePathScanner<@Nullable Void, @Nullab
         var options = new ArrayList<>(Classpath.options());
         options.add("--should-stop=ifError=FLOW");
         return InMemory.withCompilationTask(
-                sources,
+                new CompilerInput(sources, Map.of()),
                 options,
                 task -> renameAll((JavacTask) task, sources, namesBySymbol, insertions));
     }

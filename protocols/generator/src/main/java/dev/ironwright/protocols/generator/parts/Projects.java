@@ -2,7 +2,6 @@ package dev.ironwright.protocols.generator.parts;
 
 import dev.ironwright.protocols.Network;
 import dev.ironwright.protocols.generator.compile.ExactText;
-import dev.ironwright.protocols.generator.compile.SourceStubs;
 import dev.ironwright.protocols.generator.internal.tokens.Tokens;
 import dev.ironwright.protocols.generator.source.ModelSource;
 import dev.ironwright.protocols.generator.steps.ActionText;
@@ -170,7 +169,7 @@ public final class Projects {
                         importResolver.fileWithImports(
                                 className, generatedByComment(), classCode)));
         var sources = new LinkedHashMap<>(completeFiles);
-        sources.putAll(SourceStubs.of(requiredSupportFiles(codeByClass)));
+        sources.putAll(requiredSupportFiles(codeByClass));
         var overflowCheckedSources = ExactText.of(sources, classCollector.typeNames()::runtime);
         codeByClass.replaceAll((className, classCode) -> {
             var path = layout.sourcePathOf(layout.basePackage() + "." + className);

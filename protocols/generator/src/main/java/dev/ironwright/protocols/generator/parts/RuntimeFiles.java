@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -21,31 +22,38 @@ final class RuntimeFiles {
     private static final Pattern SIMPLE_NAME = Pattern.compile("\\b[A-Z]\\w*");
 
     /// The source of each file by the name of its class.
-    private final Map<String, String> sourcesByClassName = new LinkedHashMap<>();
+    private final Map<String, String> sourcesByClassName;
 
     RuntimeFiles(ProjectLayout layout, TypeNames types) {
         var names = new LinkedHashSet<>(SupportTypes.STANDARD);
         types.table()
                 .usedSymbols()
                 .forEach(symbol -> SupportTypes.replacing(symbol).ifPresent(names::add));
-        var hasClashes = names.stream().anyMatch(name -> !types.runtime(name).equals(name));
+        sourcesByClassName = sources(names, layout.runtimePackage(), types::runtime);
+    }
+
+    /// Returns the sources of these support classes, by their names in a project.
+    ///
+    /// @param nameInProject maps the name of a support class to its name in the project
+    static Map<String, String> sources(
+            Set<String> names, String packageName, UnaryOperator<String> nameInProject) {
+        var sources = new LinkedHashMap<String, String>();
+        var hasClashes = names.stream().anyMatch(name -> !nameInProject.apply(name).equals(name));
         for (var name : names) {
             // An example in a doc comment may import the class.
-            var text =
-                    readSource(name)
-                            .replace("dev.ironwright.protocols.", layout.runtimePackage() + ".");
+            var text = readSource(name).replace("dev.ironwright.protocols.", packageName + ".");
             if (hasClashes) {
                 text =
                         SIMPLE_NAME
                                 .matcher(text)
                                 .replaceAll(match ->
                                         names.contains(match.group())
-                                                ? types.runtime(match.group())
+                                                ? nameInProject.apply(match.group())
                                                 : match.group());
             }
-            sourcesByClassName.put(
-                    types.runtime(name), "package " + layout.runtimePackage() + ";\n\n" + text);
+            sources.put(nameInProject.apply(name), "package " + packageName + ";\n\n" + text);
         }
+        return sources;
     }
 
     private static String readSource(String className) {

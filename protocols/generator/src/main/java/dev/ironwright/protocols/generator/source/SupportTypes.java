@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 /// The support classes of a generated project, some of which replace types of the modelling API.
 public final class SupportTypes {
 
+    /// Starts the name of a support class that a model's type would hide.
+    public static final String CLASH_PREFIX = "Host";
+
     /// The support classes whose sources are resources of the generator.
     private static final List<String> TEMPLATES =
             List.of(

@@ -5,6 +5,7 @@ import com.github.javaparser.ast.body.Parameter;
 import dev.ironwright.protocols.Copyable;
 import dev.ironwright.protocols.generator.source.Declared;
 import dev.ironwright.protocols.generator.source.ModelSource;
+import dev.ironwright.protocols.generator.source.SupportTypes;
 import dev.ironwright.protocols.generator.source.Symbol;
 import dev.ironwright.protocols.generator.source.Symbols;
 
@@ -110,7 +111,7 @@ public record Role(
                         || roles.stream()
                                 .flatMap(role -> role.state().symbol().members())
                                 .anyMatch(member -> member.isType() && member.name().equals(name));
-        return isHidden ? "Host" + name : name;
+        return isHidden ? SupportTypes.CLASH_PREFIX + name : name;
     }
 
     /// Returns true if any action reads the bounds, so that the host needs a field for them.
