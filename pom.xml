@@ -56,6 +56,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss-SSS</maven.build.timestamp.format>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <archunit.version>1.5.0</archunit.version>
@@ -424,6 +425,8 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
               <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
+              <!-- Surefire deletes the folder surefire after a module's tests. -->
+              <tests.shared>${project.build.directory}/surefire/${maven.build.timestamp}</tests.shared>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>

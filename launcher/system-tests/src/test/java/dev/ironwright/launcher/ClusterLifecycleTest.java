@@ -51,7 +51,7 @@ class ClusterLifecycleTest {
     @ParameterizedTest
     @EnumSource
     void operatorCommandsLoseNoAcknowledgedWrite(Service service) throws Exception {
-        var original = service.generate(folder);
+        var original = service.servers();
         var upgraded = upgraded(service, original.code().protocol());
         assertNotEquals(original.code().codeDigest(), upgraded.code().codeDigest());
         command = original.command();

@@ -135,7 +135,7 @@ class FaultIsolationTest {
                             public StateMachine restore(String it) { return new Fragile(Integer.parseInt(it)); }
                         }
                         """);
-        var code = Service.IRON_RSL.generate(folder).with(source, folder).code();
+        var code = Service.IRON_RSL.servers().with(source, folder).code();
         for (int seed = 0; seed < 3; seed++) {
             var simulation =
                     faulty(

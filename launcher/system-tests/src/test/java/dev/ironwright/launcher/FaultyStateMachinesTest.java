@@ -129,7 +129,7 @@ class FaultyStateMachinesTest {
 
     @BeforeAll
     static void compile() throws IOException {
-        rsl = GeneratedServers.compile(GeneratedSamples.of("iron-rsl"), cache.resolve("rsl"));
+        rsl = GeneratedSamples.servers("iron-rsl");
         mutable = app(MUTABLE);
         correct = app(CORRECT);
         lossy = app(CORRECT.replace("\"\" + count;", "\"0\";"));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.ServerProcesses;
@@ -19,9 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,10 +35,6 @@ class KilledServersTest {
 
     private static final long PATIENCE_NANOS = 120_000_000_000L;
     private static final Pattern EXECUTED = Pattern.compile("opsComplete=(\\d+)");
-
-    @TempDir private static Path classes;
-
-    private static final Map<Service, GeneratedServers> GENERATED = new EnumMap<>(Service.class);
 
     @TempDir private Path folder;
 
@@ -92,14 +85,10 @@ class KilledServersTest {
         boolean holds() throws Exception;
     }
 
-    private static GeneratedServers generated(Service service) {
-        return GENERATED.computeIfAbsent(service, each -> each.generate(classes));
-    }
-
     private ServerProcesses start(Service service, int timeout) throws Exception {
-        var code = generated(service).code();
+        var code = service.servers().code();
         // The servers run for only a few seconds.
-        var command = new ArrayList<>(generated(service).command());
+        var command = new ArrayList<>(service.servers().command());
         command.add(1, "-XX:TieredStopAtLevel=1");
         return ServerProcesses.start(
                 code,
@@ -110,7 +99,7 @@ class KilledServersTest {
 
     private void kill(Service service, int times, long seed) throws Exception {
         try (var servers = start(service, 300);
-                var client = Client.connect(generated(service).code(), servers.configuration())) {
+                var client = Client.connect(service.servers().code(), servers.configuration())) {
             var writers = new Writers(service, client);
             var writerResults = writers.start();
             var random = Seeds.random(seed);
@@ -189,7 +178,7 @@ class KilledServersTest {
     private void assertRestartedServerCatchesUp(int values, int size) throws Exception {
         var service = Service.IRON_RSL;
         try (var servers = start(service, 2000);
-                var client = Client.connect(generated(service).code(), servers.configuration())) {
+                var client = Client.connect(service.servers().code(), servers.configuration())) {
             var writers = new Writers(service, client);
             var allServers = servers.configuration().servers();
             writers.ask(service.put("k", "v")).join();

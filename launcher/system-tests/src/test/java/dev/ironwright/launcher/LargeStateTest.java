@@ -11,7 +11,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 
-import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.KeyValueClient;
@@ -41,11 +40,6 @@ class LargeStateTest {
 
     @TempDir private Path folder;
 
-    private HostCode compile(String service) throws IOException {
-        return GeneratedServers.compile(GeneratedSamples.of(service), folder.resolve("classes"))
-                .code();
-    }
-
     private OperatedCluster start(String service, HostCode code) throws Exception {
         var parameters =
                 service.equals("iron-rsl")
@@ -59,7 +53,7 @@ class LargeStateTest {
     @ParameterizedTest
     @ValueSource(strings = {"iron-rsl", "raft-service", "iron-kv"})
     void concurrentLargeReadsAllSucceed(String service) throws Exception {
-        var code = compile(service);
+        var code = GeneratedSamples.code(service);
         var value = "x".repeat(8_000_000).getBytes(UTF_8);
         try (var cluster = start(service, code);
                 var writer = Client.connect(code, cluster.configuration);
@@ -82,7 +76,7 @@ class LargeStateTest {
     @ParameterizedTest
     @ValueSource(strings = {"iron-rsl", "raft-service"})
     void leaderSurvivesTheReturnOfAFollowerToALargeState(String service) throws Exception {
-        var code = compile(service);
+        var code = GeneratedSamples.code(service);
         try (var cluster = start(service, code);
                 var client = Client.connect(code, cluster.configuration)) {
             var store = new KeyValueClient(client);

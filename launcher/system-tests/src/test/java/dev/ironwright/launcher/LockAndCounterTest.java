@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.testing.Seeds;
 
@@ -147,7 +146,7 @@ class LockAndCounterTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft-service", "iron-kv", "iron-rsl"})
     void lockIsExclusiveAndIncrementsRunOnce(String model) throws Exception {
-        var generated = GeneratedServers.compile(GeneratedSamples.of(model), folder.resolve(model));
+        var generated = GeneratedSamples.servers(model);
         boolean isReplicated = !model.equals("iron-kv");
         var settings = new ArrayList<String>();
         if (isReplicated) {

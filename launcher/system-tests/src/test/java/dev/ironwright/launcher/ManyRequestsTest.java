@@ -77,7 +77,7 @@ class ManyRequestsTest {
 
     private void assertBoundedMemory(Workload load, String heap) throws Exception {
         var service = Service.IRON_RSL;
-        var generated = service.generate(folder.resolve("classes"));
+        var generated = service.servers();
         var command = new ArrayList<>(generated.command());
         command.add(1, heap);
         // The stores exceed the default quotas of these heaps.

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.BadConfigurationException;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.ClusterConfiguration;
@@ -75,7 +74,7 @@ class RedisServicesTest {
 
     @Test
     void ironRslStoresBinaryValuesThroughTheRedisProtocol() throws Exception {
-        generate("iron-rsl");
+        code = GeneratedSamples.code("iron-rsl");
         var error = assertThrows(BadConfigurationException.class, () -> configure(""));
         assertTrue(error.getMessage().endsWith("use set.application = key_value"));
         exercise("set.application = key_value", "9=", "9");
@@ -84,14 +83,14 @@ class RedisServicesTest {
 
     @Test
     void raftServiceStoresBinaryValuesThroughTheRedisProtocol() throws Exception {
-        generate("raft-service");
+        code = GeneratedSamples.code("raft-service");
         exercise("set.electionTimeout = 400", "put 9 ", "get 9");
         exerciseLibraries();
     }
 
     @Test
     void ironKvKeepsBinaryValuesWhenAKeyRangeMovesToAnotherHost() throws Exception {
-        generate("iron-kv");
+        code = GeneratedSamples.code("iron-kv");
         exercise("", "9=", "9");
         assertEquals("host1 has [9, 9000)", ask("move 9 9000 host1"));
         compareWithMap();
@@ -104,7 +103,7 @@ class RedisServicesTest {
 
     @Test
     void ironKvServesAClientWithStaleRoutesWhileTheFirstHostIsDown() throws Exception {
-        generate("iron-kv");
+        code = GeneratedSamples.code("iron-kv");
         configure("");
         restart();
         var timeout = Duration.ofMinutes(1);
@@ -172,7 +171,7 @@ class RedisServicesTest {
 
     @Test
     void fullStoreRejectsWholeCommandsUntilAKeyIsDeleted() throws Exception {
-        generate("raft-service");
+        code = GeneratedSamples.code("raft-service");
         configure("set.maxStoreBytes = 300");
         restart();
         var replies =
@@ -184,7 +183,7 @@ class RedisServicesTest {
     @ValueSource(booleans = {true, false})
     void stoppingServerAnswersItsCommandOrReportsAnUnknownOutcome(boolean hasQuorum)
             throws Exception {
-        generate("raft-service");
+        code = GeneratedSamples.code("raft-service");
         configure("");
         restart();
         try (var socket =
@@ -232,10 +231,6 @@ class RedisServicesTest {
         try (var client = Client.connect(code, configuration)) {
             return new String(client.ask(request.getBytes(UTF_8), Duration.ofMinutes(1)), UTF_8);
         }
-    }
-
-    private void generate(String model) throws IOException {
-        code = GeneratedServers.compile(GeneratedSamples.of(model), folder.resolve(model)).code();
     }
 
     private void configure(String settings) throws Exception {

@@ -10,9 +10,7 @@ import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.runtime.ClusterCommands;
 import dev.ironwright.runtime.ClusterConfiguration;
-import dev.ironwright.runtime.HostCode;
 
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,10 +23,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /// The built-in services name their released code digests, and open the data of that code.
 ///
@@ -37,26 +32,10 @@ import java.util.Objects;
 @Tag("integration")
 class ReleasedCodeDigestTest {
 
-    private static final List<String> SERVICES = List.of("iron-rsl", "iron-kv", "raft-service");
+    static final List<String> SERVICES = List.of("iron-rsl", "iron-kv", "raft-service");
     private static final String ARCHIVE = "released-servers-with-digests.zip";
-    private static final Map<String, HostCode> CODE_BY_SERVICE = new HashMap<>();
 
-    @TempDir private static Path classes;
     @TempDir private Path folder;
-
-    @BeforeAll
-    static void compileServices() throws IOException {
-        for (var service : SERVICES) {
-            var servers =
-                    GeneratedServers.compile(
-                            GeneratedSamples.of(service), classes.resolve(service));
-            CODE_BY_SERVICE.put(service, servers.code());
-        }
-    }
-
-    private static HostCode codeOf(String service) {
-        return Objects.requireNonNull(CODE_BY_SERVICE.get(service));
-    }
 
     /// Every superseded digest has a row here and an entry in `compatible-code.properties`.
     @ParameterizedTest
@@ -75,7 +54,7 @@ class ReleasedCodeDigestTest {
     })
     void builtInServiceIsDeclaredCompatibleWithItsReleasedCode(
             String service, String releasedDigest) {
-        var code = codeOf(service);
+        var code = GeneratedSamples.code(service);
         assertEquals(
                 code.codeDigest(),
                 code.compatibleCodeDigests().get(releasedDigest),
@@ -107,9 +86,8 @@ class ReleasedCodeDigestTest {
         "two-phase-commit, a60a6e3c889f0f91",
         "viewstamped-replication, 90d1f80f36b0784c"
     })
-    void rewordedSampleIsDeclaredCompatibleWithItsEarlierCode(String sample, String earlierDigest)
-            throws IOException {
-        var code = GeneratedServers.compile(GeneratedSamples.of(sample), folder).code();
+    void rewordedSampleIsDeclaredCompatibleWithItsEarlierCode(String sample, String earlierDigest) {
+        var code = GeneratedSamples.code(sample);
         assertEquals(
                 code.codeDigest(),
                 code.compatibleCodeDigests().get(earlierDigest),
@@ -147,12 +125,8 @@ class ReleasedCodeDigestTest {
         "vr-state-transfer, 2cc0e34ca1ba9539",
         "zyzzyva, 648877a37fe402ca"
     })
-    void sampleKeepsOrNamesTheDigestOfTheLatestRelease(String sample, String releasedDigest)
-            throws IOException {
-        var code =
-                SERVICES.contains(sample)
-                        ? codeOf(sample)
-                        : GeneratedServers.compile(GeneratedSamples.of(sample), folder).code();
+    void sampleKeepsOrNamesTheDigestOfTheLatestRelease(String sample, String releasedDigest) {
+        var code = GeneratedSamples.code(sample);
         assertEquals(
                 code.codeDigest(),
                 code.compatibleCodeDigests().getOrDefault(releasedDigest, releasedDigest),
@@ -176,7 +150,7 @@ class ReleasedCodeDigestTest {
         var backupFile = serviceFolder.resolve("cluster.backup");
         assertTrue(
                 ClusterCommands.run(
-                        codeOf(service),
+                        GeneratedSamples.code(service),
                         List.of(
                                 "restore",
                                 backupFile.toString(),
@@ -190,7 +164,8 @@ class ReleasedCodeDigestTest {
     @ParameterizedTest
     @CsvSource({"iron-kv, 16c5d8861f0ff6a9", "iron-rsl, 6eb8dc33861f1d56"})
     void refactoredServiceKeepsItsReleasedDigest(String service, String releasedDigest) {
-        assertEquals(releasedDigest, codeOf(service).codeDigest(), "See decision 0122.");
+        assertEquals(
+                releasedDigest, GeneratedSamples.code(service).codeDigest(), "See decision 0122.");
     }
 
     @Test
@@ -212,7 +187,7 @@ class ReleasedCodeDigestTest {
     @Test
     void stalledIronRslClusterReplaysItsJournalAndRecovers() throws Exception {
         ServerRecoveryTest.extractArchive("stalled-iron-rsl.zip", folder);
-        var code = codeOf("iron-rsl");
+        var code = GeneratedSamples.code("iron-rsl");
         try (var cluster = new SteppedCluster(folder, code, 3)) {
             cluster.run(10_000); // Advances the clock beyond the journals' time.
             cluster.startWithout(1, code, code.parameters());
@@ -224,7 +199,7 @@ class ReleasedCodeDigestTest {
     /// Checks the responses after the upgrade, and again after a crash of the new code.
     private static void assertStoredResponses(String service, Path configFile, String tableName)
             throws Exception {
-        var code = codeOf(service);
+        var code = GeneratedSamples.code(service);
         var config = ClusterConfiguration.read(configFile, code);
         try (var cluster =
                 new SteppedCluster(config.data().orElseThrow(), code, config.servers().size())) {

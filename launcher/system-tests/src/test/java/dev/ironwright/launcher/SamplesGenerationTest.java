@@ -190,7 +190,7 @@ class SamplesGenerationTest {
         var classes = new HashMap<String, byte[]>();
         var tests = new LinkedHashMap<String, String>();
         all().forEach(name -> {
-            var compiled = GeneratedSamples.compiled(name);
+            var compiled = InMemory.compile(GeneratedSamples.of(name).sources());
             assertEquals(List.of(), compiled.warnings());
             classes.putAll(compiled.classes());
             GeneratedSamples.of(name).files().stream()

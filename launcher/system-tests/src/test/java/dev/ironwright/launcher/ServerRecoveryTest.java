@@ -92,7 +92,7 @@ class ServerRecoveryTest {
 
     @BeforeAll
     static void compile() throws IOException {
-        rsl = GeneratedServers.compile(GeneratedSamples.of("iron-rsl"), cache.resolve("rsl"));
+        rsl = GeneratedSamples.servers("iron-rsl");
         withoutFee = app(TILL);
         withFee = app(TILL.replace("- 0", "- 1"));
     }

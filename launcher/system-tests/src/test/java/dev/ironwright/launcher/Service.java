@@ -4,9 +4,6 @@ import com.google.common.base.Splitter;
 
 import dev.ironwright.protocols.generator.GeneratedServers;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -101,12 +98,7 @@ enum Service {
     /// Returns the reply for a key without a value.
     abstract String nothing();
 
-    /// Generates and compiles the service's servers under the given folder.
-    GeneratedServers generate(Path folder) {
-        try {
-            return GeneratedServers.compile(GeneratedSamples.of(model), folder.resolve(model));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    GeneratedServers servers() {
+        return GeneratedSamples.servers(model);
     }
 }

@@ -33,7 +33,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +53,6 @@ class SimulatedServicesTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private static Path failures;
-
-    private static final Map<Service, HostCode> CODES = new EnumMap<>(Service.class);
 
     /// Returns the request with the given sequence number for a client. Every third request is
     /// a read, and the others write a unique value.
@@ -87,10 +84,6 @@ class SimulatedServicesTest {
         }
     }
 
-    private static HostCode code(Service service) {
-        return CODES.computeIfAbsent(service, each -> each.generate(classes).code());
-    }
-
     private static void run(Service service, long seed) {
         run(service, seed, Flaw.NONE);
     }
@@ -103,7 +96,7 @@ class SimulatedServicesTest {
         var clients =
                 new Simulation.Clients(
                         CLIENTS, 20, (client, number) -> bytes(request(service, client, number)));
-        return new Trial(service, code(service), 3, clients, flaw);
+        return new Trial(service, service.servers().code(), 3, clients, flaw);
     }
 
     /// Simulates adding and removing servers one at a time under client load. Three of the
@@ -120,7 +113,7 @@ class SimulatedServicesTest {
                                         client < CLIENTS
                                                 ? request(service, client, number)
                                                 : changes.get(number % changes.size())));
-        run(new Trial(service, code(service), 5, clients, Flaw.NONE), seed);
+        run(new Trial(service, service.servers().code(), 5, clients, Flaw.NONE), seed);
     }
 
     /// A simulation setup that can run with any seed.

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ironwright.protocols.generator.GeneratedServers;
 import dev.ironwright.runtime.Client;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.RunningServer;
@@ -37,11 +36,6 @@ class StoreQuotaTest {
 
     @TempDir private Path folder;
 
-    private HostCode compile(String service) throws IOException {
-        return GeneratedServers.compile(GeneratedSamples.of(service), folder.resolve("classes"))
-                .code();
-    }
-
     private static Map<String, String> settings(HostCode code, long quota) {
         var parameters = new HashMap<>(code.parameters());
         parameters.replace("application", "key_value");
@@ -53,7 +47,7 @@ class StoreQuotaTest {
     @CsvSource({"iron-rsl, %d=%s, %d", "raft-service, put %d %s, get %d", "iron-kv, %d=%s, %d"})
     void storeAboveItsQuotaOpensAndCanOnlyShrink(String service, String put, String get)
             throws IOException {
-        var code = compile(service);
+        var code = GeneratedSamples.code(service);
         var value = "x".repeat(70);
         try (var cluster = new SteppedCluster(folder, code, 3)) {
             cluster.start(code, settings(code, 20 * 200));
@@ -76,7 +70,7 @@ class StoreQuotaTest {
     @ParameterizedTest
     @EnumSource
     void followersWithALowerQuotaKeepAcknowledgedWrites(Service service) throws IOException {
-        var code = service.generate(folder).code();
+        var code = service.servers().code();
         try (var cluster = new SteppedCluster(folder, code, 3)) {
             cluster.start(code, settings(code, 1000));
             cluster.ask(service.get("k"));
@@ -92,7 +86,7 @@ class StoreQuotaTest {
 
     @Test
     void defaultQuotaFitsSmallHeapsAndAStateTransfer() throws IOException {
-        var code = compile("raft-service");
+        var code = GeneratedSamples.code("raft-service");
         Map.of(123L, 4L, 247L, 16L, 2048L, 128L, 8192L, 128L, Long.MAX_VALUE >> 20, 128L)
                 .forEach((heapMiB, quotaMiB) ->
                         assertEquals(
@@ -108,7 +102,7 @@ class StoreQuotaTest {
     void releasedJournalCountsCharactersAndNewWritesCountBytes(
             String service, String put, String get) throws Exception {
         ServerRecoveryTest.extractArchive("quota-in-characters.zip", folder);
-        var code = compile(service);
+        var code = GeneratedSamples.code(service);
         var value = "東".repeat(100);
         try (var cluster = new SteppedCluster(folder.resolve(service), code, 3, 8)) {
             cluster.run(10_000); // Advances the clock beyond the journals' time.
@@ -127,7 +121,7 @@ class StoreQuotaTest {
     @CsvSource({"iron-rsl, %d=%s", "raft-service, put %d %s", "iron-kv, %d=%s"})
     void storeThatFillsWhileRunningIsReportedInTheLogAndMetrics(String service, String put)
             throws Exception {
-        var code = compile(service);
+        var code = GeneratedSamples.code(service);
         var log = new CopyOnWriteArrayList<String>();
         var configuration = new OperatedCluster(folder, code, 1, settings(code, 900)).configuration;
         try (var server =
@@ -161,7 +155,7 @@ class StoreQuotaTest {
     @CsvSource({"iron-rsl, %d=%s, 3931", "raft-service, put %d %s, 3931", "iron-kv, %d=%s, 3928"})
     void fullStoreIsReportedAtStartUpAndInHealth(String service, String put, long size)
             throws Exception {
-        var code = compile(service);
+        var code = GeneratedSamples.code(service);
         try (var cluster = new OperatedCluster(folder, code, 1, settings(code, 0))) {
             cluster.start(0);
             try (var client = Client.connect(code, cluster.configuration)) {
