@@ -2,7 +2,6 @@ package dev.ironwright.launcher;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,9 +23,7 @@ record CommandProcess(Process process) {
             List<String> commandPrefix, List<String> options, Class<?> main, List<String> arguments)
             throws IOException {
         var commandLine = new ArrayList<>(commandPrefix);
-        commandLine.addAll(List.of(java(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
-        commandLine.add(System.getProperty("java.class.path"));
-        commandLine.add("--enable-native-access=ALL-UNNAMED");
+        commandLine.addAll(CachedJvm.command());
         commandLine.addAll(options);
         commandLine.add(main.getName());
         commandLine.addAll(arguments);
@@ -34,10 +31,6 @@ record CommandProcess(Process process) {
                 new ProcessBuilder(commandLine)
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start());
-    }
-
-    private static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     /// Waits for the process to exit, and returns its exit code and output.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.ironwright.launcher.CachedJvm;
 import dev.ironwright.launcher.Main;
 
 import org.junit.jupiter.api.Tag;
@@ -87,16 +88,9 @@ class CheckProtocolsTest {
     private int check(String options, String... protocols)
             throws IOException, InterruptedException {
         var ironwright = folder.resolve("ironwright");
-        Files.writeString(
-                ironwright,
-                """
-                #!/bin/sh
-                exec '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' %s "$@"
-                """
-                        .formatted(
-                                System.getProperty("java.home"),
-                                System.getProperty("java.class.path"),
-                                Main.class.getName()));
+        var java = String.join("' '", CachedJvm.command());
+        var script = "#!/bin/sh\nexec '%s' %s \"$@\"\n".formatted(java, Main.class.getName());
+        Files.writeString(ironwright, script);
         assertTrue(ironwright.toFile().setExecutable(true));
         var commandLine =
                 Stream.concat(
