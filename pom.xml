@@ -483,14 +483,16 @@
     </profile>
     <profile>
       <!--
-        ./mvnw -Plint test-compile. These tools run inside Maven, which therefore needs JDK 25. The
-        profile has its own output directory, so that it does not skip classes compiled without it.
+        ./mvnw -Plint test-compile. These tools run inside Maven, which therefore needs JDK 25. Error Prone
+        compiles the selected files a second time, against the classes of the ordinary build.
       -->
       <id>lint</id>
       <properties>
         <lint.phase>validate</lint.phase>
-        <!-- config/lint overrides these to check only some files. -->
-        <lint.folder>lint</lint.folder>
+        <lint.strict>true</lint.strict>
+        <lint.folder>${project.build.directory}/lint</lint.folder>
+        <!-- config/lint overrides these to check only some files. The first is relative to a source folder. -->
+        <lint.sources>**/*.java</lint.sources>
         <lint.includes>**/src/*/java/**/*.java,course/**/*.java</lint.includes>
         <!-- Further options for Error Prone, from the command line and from a module. -->
         <lint.options />
@@ -508,7 +510,6 @@
         </errorprone.main>
       </properties>
       <build>
-        <directory>${project.basedir}/target/${lint.folder}</directory>
         <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
@@ -517,6 +518,10 @@
             <inherited>false</inherited>
             <configuration>
               <lineEndings>UNIX</lineEndings>
+              <upToDateChecking>
+                <enabled>true</enabled>
+                <indexFile>${lint.folder}/spotless-index</indexFile>
+              </upToDateChecking>
               <java>
                 <includes>
                   <include>**/src/*/java/**/*.java</include>
@@ -557,6 +562,7 @@
             </dependencies>
             <configuration>
               <configLocation>config/checkstyle.xml</configLocation>
+              <cacheFile>${lint.folder}/checkstyle-cache</cacheFile>
               <sourceDirectories>${project.basedir}</sourceDirectories>
               <includes>${lint.includes}</includes>
               <excludes>**/target/**,**/resources/**</excludes>
@@ -588,16 +594,35 @@
             </configuration>
             <executions>
               <execution>
-                <id>default-compile</id>
+                <!-- The goal compile would make its output the module's artifact. -->
+                <id>lint-main</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
                 <configuration>
+                  <compileSourceRoots>${project.build.sourceDirectory}</compileSourceRoots>
+                  <outputDirectory>${lint.folder}/classes</outputDirectory>
+                  <testIncludes>${lint.sources}</testIncludes>
+                  <failOnWarning>${lint.strict}</failOnWarning>
+                  <proc>none</proc>
                   <compilerArgs combine.children="append">
                     <arg>${errorprone.main}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
               <execution>
-                <id>default-testCompile</id>
+                <id>lint-tests</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
                 <configuration>
+                  <compileSourceRoots>${project.build.testSourceDirectory}</compileSourceRoots>
+                  <outputDirectory>${lint.folder}/test-classes</outputDirectory>
+                  <testIncludes>${lint.sources}</testIncludes>
+                  <failOnWarning>${lint.strict}</failOnWarning>
+                  <proc>none</proc>
                   <compilerArgs combine.children="append">
                     <arg>${errorprone} -Xep:NullAway:OFF</arg>
                   </compilerArgs>

@@ -16,6 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 
 /// Tests `.ci/run` and the scripts around it with a stand-in for Maven. Module `b` depends on
 /// `a`, and `c` on the test jar of `b`.
@@ -26,7 +28,7 @@ class ResumeTestsTest {
             """
             #!/bin/sh
             case "$*" in
-            *test-compile*) echo "$*" >target/linted; echo "$FINDING"; exit ;;
+            *-Dlint.options*) echo "$*" >target/linted; echo "$FINDING"; exit ;;
             *verify*) : >target/tested ;;
             *) exit ;;
             esac
@@ -167,17 +169,17 @@ class ResumeTestsTest {
         project.commit();
         project.write("c/src/main/java/q/package-info.java", "");
 
-        var excluded = lintOptions(".ci/run lint").replaceAll(".*ExcludedPaths:(\\S+).*", "$1");
-        assertTrue("/x/a/src/test/java/p/aTest.java".matches(excluded), excluded);
-        assertFalse("/x/a/src/main/java/p/Committed.java".matches(excluded), excluded);
-        assertFalse("/x/c/src/main/java/q/Marked.java".matches(excluded), excluded);
+        var sources = lintOptions(".ci/run lint").replaceAll(".*-Dlint.sources=(\\S+).*", "$1");
+        assertEquals(
+                Set.of("p/Committed.java", "q/Marked.java", "q/package-info.java"),
+                Set.copyOf(List.of(sources.split(","))));
     }
 
     @Test
     void lintChecksAllFilesIfTheBaseIsUnknownOrARuleChanged() throws Exception {
         project.commit();
         var allFiles = lintOptions("config/lint");
-        assertFalse(allFiles.contains("ExcludedPaths"), allFiles);
+        assertFalse(allFiles.contains("-Dlint.sources"), allFiles);
         assertEquals(allFiles, lintOptions(".ci/run lint"));
         assertEquals(allFiles, lintOptions("CI_BASE=" + "0".repeat(40) + " .ci/run lint"));
         project.run(0, "echo -Xep:NewCheck:ERROR >>a/pom.xml");

@@ -84,7 +84,7 @@ class LintTest {
     void errorProneAndNullAwayCheckMainSources() throws Exception {
         write("src/main/java/planted/Planted.java", FAULTY);
         assertFails(
-                "compile",
+                "test-compile",
                 "[NullAway]",
                 "[ReturnValueIgnored]",
                 "[FutureReturnValueIgnored]",
