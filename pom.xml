@@ -425,6 +425,7 @@
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
               <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
+              <tests.reports>${project.build.directory}/surefire-reports</tests.reports>
               <!-- Surefire deletes the folder surefire after a module's tests. -->
               <tests.shared>${project.build.directory}/surefire/${maven.build.timestamp}</tests.shared>
             </systemPropertyVariables>
