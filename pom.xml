@@ -103,6 +103,16 @@
     <tests.forks>1C</tests.forks>
     <!-- Default tests are too short to benefit from the optimizing compiler. -->
     <quick.jvm>-XX:TieredStopAtLevel=1</quick.jvm>
+    <!-- So are the integration tests, except in the modules that set this to optimizing.jvm; see decision 0127. -->
+    <integration.jvm>-XX:TieredStopAtLevel=1</integration.jvm>
+    <!-- The optimizing compiler, with the budget of .mvn/java.options. -->
+    <optimizing.jvm>
+      -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=8000
+      -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=1800
+      -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=400000
+      -XX:InlineSmallCode=500 -XX:FreqInlineSize=80 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5
+      -XX:-UseSuperWord -XX:-LoopUnswitching -XX:-PartialPeelLoop
+    </optimizing.jvm>
     <!-- Modules are built in parallel, so no core is free for a parallel collector. -->
     <tests.collector>-XX:+UseSerialGC</tests.collector>
     <tests.pages />
@@ -640,14 +650,7 @@
       <properties>
         <tests.included>integration</tests.included>
         <tests.excluded>long,stress</tests.excluded>
-        <!-- These JVMs run for minutes. They use the optimizing compiler, with the budget of .mvn/java.options. -->
-        <quick.jvm>
-          -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=8000
-          -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=1800
-          -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=400000
-          -XX:InlineSmallCode=500 -XX:FreqInlineSize=80 -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5
-          -XX:-UseSuperWord -XX:-LoopUnswitching -XX:-PartialPeelLoop
-        </quick.jvm>
+        <quick.jvm>${integration.jvm}</quick.jvm>
       </properties>
     </profile>
     <profile>
@@ -666,7 +669,7 @@
       <id>long</id>
       <properties>
         <tests.excluded />
-        <!-- These tests run long enough to benefit from the optimizing compiler. -->
+        <!-- As for users. These tests gain from the optimizing compiler, and some faults show only with it. -->
         <quick.jvm>-XX:TieredStopAtLevel=4</quick.jvm>
       </properties>
     </profile>

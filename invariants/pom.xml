@@ -15,6 +15,10 @@
   <name>Ironwright invariants</name>
   <description>Checks the safety and liveness claims of a protocol</description>
 
+  <properties>
+    <integration.jvm>${optimizing.jvm}</integration.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ironwright</groupId>

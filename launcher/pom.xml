@@ -23,6 +23,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
     <assembly>${project.basedir}/target/ironwright</assembly>
+    <integration.jvm>${optimizing.jvm}</integration.jvm>
   </properties>
 
   <dependencies>

@@ -20,6 +20,7 @@
     <tests.inputs>course samples</tests.inputs>
     <!-- People copy these files, so their deprecated forwarders have no annotations for tools. -->
     <lint.module>-Xep:InlineMeSuggester:OFF</lint.module>
+    <integration.jvm>${optimizing.jvm}</integration.jvm>
   </properties>
 
   <dependencies>
