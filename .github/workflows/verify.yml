@@ -8,7 +8,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [default, lint, integration, long]
+        stage: [verify, lint, long]
     runs-on: ubuntu-latest
     env:
       CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}

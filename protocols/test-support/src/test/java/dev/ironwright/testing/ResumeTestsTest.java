@@ -29,15 +29,18 @@ class ResumeTestsTest {
             #!/bin/sh
             case "$*" in
             *-Dlint.options*) echo "$*" >target/linted; echo "$FINDING"; exit ;;
-            *verify*) : >target/tested ;;
+            *-DskipTests*) exit "${BUILD_STATUS:-0}" ;;
+            *verify*) ;;
             *) exit ;;
             esac
+            options="$*"
             for m in a b c; do
-              grep -qx "p/${m}Test.java" target/passed/excludes && continue
-              printf $m >>target/tested
+              grep -qx "p/${m}Test.java" "${options##*excludesFile=}" && continue
+              echo $m >>target/tested
               mkdir -p $m/target/surefire-reports
               echo "Tests run: 1, Failures: $(echo "$FAILING" | grep -c $m), Errors: 0, Skipped: 0" \\
                 "-- in p.${m}Test" | tee $m/target/surefire-reports/p.${m}Test.txt
+              echo 2400 >$m/target/surefire-reports/p.${m}Test.cpu
               eval "$AFTER_CLASS"
             done
             eval "$FINALLY"
@@ -52,6 +55,7 @@ class ResumeTestsTest {
                 ScriptProject.create(
                         root,
                         ".ci/run",
+                        "config/cpu-times",
                         "config/lint",
                         "config/release-tests",
                         "config/resume-tests",
@@ -67,6 +71,7 @@ class ResumeTestsTest {
         project.write("b/src/test/java/p/bTest.java", "reads docs/page.md");
         project.write("c/src/test/java/p/cTest.java", "reads nothing");
         project.write("mvnw", MAVEN);
+        project.write("config/cpu-times.txt", "# Header.\n1 1 p.aTest a\n9 1 p.bTest b\n");
         // With these on the path, the scripts install nothing.
         project.run(0, "mkdir bin && touch bin/bwrap bin/cvc5 bin/chromium && chmod +x mvnw bin/*");
     }
@@ -116,18 +121,51 @@ class ResumeTestsTest {
 
     @Test
     void oneRunListsTheFailuresOfAllStages() throws Exception {
-        var run = "TESTS_ROTATION=0 .ci/run default lint";
+        var run = "TESTS_ROTATION=0 .ci/run verify lint";
         var output = project.run(1, "FAILING=ac FINDING='[WARNING] A.java:[1,2] unused' " + run);
         var summary =
                 """
-                default: failed; see target/ci/default.log
+                verify: failed; see target/ci/verify.log
                   a p.aTest
                   c p.cTest
                 lint: failed; see target/ci/lint.log
-                  A.java:[1,2] unused\
+                  A.java:[1,2] unused
+
                 """;
-        assertTrue(output.replaceAll(" in \\d+ s", "").endsWith(summary), output);
+        assertTrue(output.replaceAll(" in \\d+ s", "").contains(summary), output);
         assertEquals("ac", testedBy(0, run));
+    }
+
+    @Test
+    void runEndsWithTheClassesThatGrewMost() throws Exception {
+        var nestedRun = "AFTER_CLASS='echo 9000 >$m/target/surefire-reports/p.Nested.cpu' ";
+        var output = project.run(0, nestedRun + "TESTS_ROTATION=0 .ci/run verify");
+        var growth =
+                """
+                Test classes whose CPU time grew most since config/cpu-times.txt:
+                   +2 s  p.cTest (2 s)
+                   +1 s  p.aTest (2 s)
+                The classes that ran took 6 CPU s, and are recorded with 10.\
+                """;
+        assertTrue(output.endsWith(growth), output);
+        var record = project.run(0, "sed 1d target/ci/cpu-times.txt");
+        assertEquals("2 1 p.aTest a\n2 1 p.bTest b\n2 1 p.cTest c", record);
+    }
+
+    @Test
+    void lanesShareTheModulesByTheirRecordedTimes() throws Exception {
+        var inLanes = "TESTS_LANES=2 FINALLY='echo $* >>target/lanes' " + VERIFY;
+        assertEquals("abc", testedBy(1, "FAILING=c " + inLanes));
+        assertEquals(
+                "-pl a,c\n-pl b", project.run(0, "grep -o -- '-pl [^ ]*' target/lanes | sort"));
+        assertEquals("c", testedBy(0, inLanes));
+    }
+
+    @Test
+    void failureOfTheBuildOrOfOneLaneFailsTheRun() throws Exception {
+        assertEquals("", testedBy(3, "TESTS_LANES=2 BUILD_STATUS=3 " + VERIFY));
+        var crash = "FINALLY='case $* in *-pl?b*) exit 3; esac' ";
+        assertEquals("abc", testedBy(3, "TESTS_LANES=2 " + crash + VERIFY));
     }
 
     @Test
@@ -192,7 +230,7 @@ class ResumeTestsTest {
     }
 
     private String testedBy(int expectedStatus, String command) throws Exception {
-        project.run(expectedStatus, command);
-        return project.run(0, "cat target/tested");
+        project.run(expectedStatus, "mkdir -p target && : >target/tested; " + command);
+        return project.run(0, "sort -u target/tested | tr -d '\\n'");
     }
 }
