@@ -169,6 +169,18 @@ class ResumeTestsTest {
     }
 
     @Test
+    void helpersOfOtherModulesDoNotStartSurefire() throws Exception {
+        project.write("a/src/test/java/p/TestModels.java", "");
+        project.run(0, "TESTS_MODULES=b " + VERIFY);
+        assertTrue(project.run(0, "cat target/passed/excludes.*").contains("p/TestModels.java"));
+    }
+
+    @Test
+    void unknownModuleIsRejected() throws Exception {
+        assertEquals("", testedBy(2, "TESTS_MODULES=b/ " + VERIFY));
+    }
+
+    @Test
     void killedRunKeepsItsResults() throws Exception {
         var awaitRecord =
                 "for i in $(seq 600); do grep -qsx p.aTest target/passed/* && break; sleep 0.1;"
