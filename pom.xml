@@ -518,6 +518,8 @@
         <errorprone.main>
           ${errorprone} -Xep:NullAway:ERROR
           -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true
+          <!-- Repeated, because an option overrides only the severities before it. -->
+          ${lint.options}
         </errorprone.main>
       </properties>
       <build>
