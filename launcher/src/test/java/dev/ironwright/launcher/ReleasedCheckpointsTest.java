@@ -37,7 +37,7 @@ class ReleasedCheckpointsTest {
     private static final SortedSet<String> CHECKPOINT_NAMES = new TreeSet<>();
 
     /// The samples that were added after the latest release.
-    private static final List<String> UNRELEASED = List.of("raft-pre-vote", "view-change");
+    private static final List<String> UNRELEASED = List.of();
 
     @TempDir static Path folder;
 

@@ -42,7 +42,7 @@ import java.util.zip.GZIPInputStream;
 @Tag("integration")
 class EditedExportUpgradeTest {
     private static final String COMMENT = "// Reviewed.";
-    private static final String LATEST_RELEASE = "7e07c72c";
+    private static final String LATEST_RELEASE = "c85c1147";
     private static final String REPLICA = "src/main/java/ironrsl/Replica.java";
     private static final Map<String, String> TEXTS_BY_DIGEST = new HashMap<>();
     private static final Map<String, List<String>> MANIFESTS = new TreeMap<>();

@@ -116,11 +116,13 @@ class ReleasedCodeDigestTest {
         "raft, af5028988b2e82ce",
         "raft-election, aee622e080f73f6b",
         "raft-membership, c3feaa5ec5c4d463",
+        "raft-pre-vote, 4f41d32828cd47bc",
         "raft-service, 00fb4ab3ef439a6b",
         "register-paxos, 6456e6629010921e",
         "ring-election, dcd276b3c953df79",
         "single-copy-register, 411e4e1e993e8d48",
         "two-phase-commit, baf55762326d6bf4",
+        "view-change, 4ce6c42063e14d0b",
         "viewstamped-replication, 123223828384333f",
         "vr-state-transfer, 2cc0e34ca1ba9539",
         "zyzzyva, 648877a37fe402ca"

@@ -26,6 +26,7 @@ import java.util.List;
 class ReleasedUserExportTest {
     private static final String WITHOUT_CLIENT = "cee13771";
     private static final String WITH_CLIENT = "7e07c72c";
+    private static final String WITH_SCHEMA = "c85c1147";
     private static final String COMMENT = "// Reviewed.\n";
 
     @TempDir private Path folder;
@@ -56,7 +57,7 @@ class ReleasedUserExportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {WITHOUT_CLIENT, WITH_CLIENT})
+    @ValueSource(strings = {WITHOUT_CLIENT, WITH_CLIENT, WITH_SCHEMA})
     void editedHostKeepsUsingAnAddedClass(String release) throws IOException {
         var added =
                 "package hall; final class Labels { static String full() { return \"full\"; } }";
