@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 /// release's baseline.
 final class ApiSignatures {
     private static final Pattern QUOTED_NAME = Pattern.compile("`([^`]+)`");
+    private static final Pattern PROJECT_TYPE = Pattern.compile("dev\\.ironwright(\\.[\\w$]+)+");
     private static final String ABSTRACT = "abstract ";
 
     private ApiSignatures() {}
@@ -65,6 +66,20 @@ final class ApiSignatures {
             }
         }
         return types;
+    }
+
+    /// Returns the project's types that the supertypes, cases and visible members of a type name.
+    static Set<String> exposedBy(Class<?> type) {
+        var names = new TreeSet<String>();
+        for (var fact : facts(type)) {
+            PROJECT_TYPE.matcher(fact).results().forEach(it -> names.add(it.group()));
+        }
+        if (type.isSealed()) {
+            Stream.of(type.getPermittedSubclasses())
+                    .filter(ApiSignatures::isAccessible)
+                    .forEach(it -> names.add(it.getName()));
+        }
+        return names;
     }
 
     static Class<?> load(String name) throws ClassNotFoundException {

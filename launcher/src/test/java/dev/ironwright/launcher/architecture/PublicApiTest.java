@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.hash.Hashing;
 import com.google.common.io.Resources;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +44,48 @@ public class PublicApiTest {
             assertTrue(ApiSignatures.isAccessible(ApiSignatures.load(name)), name);
             assertFalse(name.contains(".internal."), name);
         }
+    }
+
+    /// A type in a package named `internal` is never API, and neither is a member that names one.
+    @Test
+    void manualListsEveryTypeThatAListedSignatureExposes() throws Exception {
+        var listed = ApiSignatures.listedTypes(API_PAGE);
+        var unlisted = new TreeSet<String>();
+        for (var name : listed) {
+            for (var exposed : ApiSignatures.exposedBy(ApiSignatures.load(name))) {
+                if (!exposed.contains(".internal.")
+                        && !listed.contains(exposed)
+                        && ApiSignatures.isAccessible(ApiSignatures.load(exposed))) {
+                    unlisted.add(exposed);
+                }
+            }
+        }
+        assertEquals(Set.of(), unlisted);
+    }
+
+    /// Each row pins the lines of a baseline up to one release. A later release appends lines and
+    /// adds a row. No row may change: a failure means that a promise to users was edited.
+    @ParameterizedTest
+    @CsvSource({
+        "released-api.txt, 5656, bf73a861dc2b2fa1",
+        "released-api.txt, 6703, bf3683a09f4674f0",
+        "released-samples-api.txt.gz, 18750, e4f4e9c25b82a6ec",
+        "released-samples-api.txt.gz, 19242, 36cccf797da5d2f4"
+    })
+    void baselinesOnlyGrow(String baseline, int lineCount, String digest) throws IOException {
+        var pinned = String.join("\n", readLines(baseline).subList(0, lineCount));
+        assertEquals(
+                digest,
+                Hashing.sha256()
+                        .hashString(pinned, StandardCharsets.UTF_8)
+                        .toString()
+                        .substring(0, 16),
+                "Restore " + baseline + ". " + ADVICE);
+    }
+
+    @Test
+    void noFurtherMemberOfTheSamplesIsExempted() throws IOException {
+        assertEquals(192, readLines("replaced-samples-api.txt").size(), ADVICE);
     }
 
     @Test
