@@ -114,6 +114,8 @@ class ManualRulesTest {
         var unmatched = new ArrayList<>(ManualPages.codeBlocks("annotations", "java"));
         // The samples declare their compatible code in a resource.
         unmatched.removeIf(example -> example.startsWith("@CompatibleCode"));
+        // No sample has removed a component.
+        unmatched.removeIf(example -> example.startsWith("@RemovedComponents"));
         // A later epoch would keep a sample's servers from running today.
         unmatched.removeIf(example -> example.startsWith("@ClockEpoch"));
         for (var folder : List.of("samples/tutorial", "samples/proofs", "samples/src/main/java")) {

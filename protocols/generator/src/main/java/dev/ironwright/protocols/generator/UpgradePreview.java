@@ -59,7 +59,7 @@ public final class UpgradePreview {
         project = project.withText(generated.path(), _ -> withHistory.text());
         if (isRejected) {
             warnings.add(
-                    "the servers will not start on the data of the earlier export: %s. To rename something, see \"Schemas\" in the manual. If you do not need that data, delete %s and export again."
+                    "the servers will not start on the data of the earlier export: %s. To rename or remove something, see \"Schemas\" in the manual. If you do not need that data, delete %s and export again."
                             .formatted(String.join("; ", changes.rejected()), generated.path()));
             return;
         }

@@ -4,7 +4,9 @@ import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.protocols.Added;
 import dev.ironwright.protocols.Default;
+import dev.ironwright.protocols.RemovedComponents;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.generator.source.Ungeneratable;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
 import dev.ironwright.runtime.internal.schema.Schema;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
+import javax.lang.model.SourceVersion;
 
 /// Describes the encoding that [CodecFile] generates, from the same [Encoding] values.
 final class SchemaBuilder {
@@ -65,7 +69,31 @@ final class SchemaBuilder {
                             .formatted(
                                     Schema.MESSAGES, HostAdapterFile.receivedComponentName(role)));
         }
-        put(Schema.STATE + ServerMainFile.roleName(role), fields);
+        var key = Schema.STATE + ServerMainFile.roleName(role);
+        put(key, fields);
+        putRemoved(key, type.getRawType());
+    }
+
+    private void putRemoved(String key, Class<?> type) {
+        var removed = type.getAnnotation(RemovedComponents.class);
+        if (removed == null) {
+            return;
+        }
+        for (var name : removed.value()) {
+            boolean exists =
+                    type.isRecord()
+                            && Records.components(type).stream()
+                                    .anyMatch(it -> it.getName().equals(name));
+            if (exists || !SourceVersion.isIdentifier(name)) {
+                throw new Ungeneratable(
+                        "@RemovedComponents of %s has \"%s\", which %s; list only the components that were removed"
+                                .formatted(
+                                        type.getSimpleName(),
+                                        name,
+                                        exists ? "is still a component" : "is not a name"));
+            }
+        }
+        put(Schema.REMOVED + key, List.of(removed.value()));
     }
 
     private void putTypes(String key, List<TypeToken<?>> types) {
@@ -92,6 +120,7 @@ final class SchemaBuilder {
             }
         } else if (entries.putIfAbsent(Schema.RECORD + name, "") == null) {
             put(Schema.RECORD + name, fields(type, true));
+            putRemoved(Schema.RECORD + name, rawType);
         }
         return name;
     }

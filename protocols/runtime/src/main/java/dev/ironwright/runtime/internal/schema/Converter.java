@@ -3,13 +3,17 @@ package dev.ironwright.runtime.internal.schema;
 import dev.ironwright.runtime.internal.io.ByteWriter;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Rewrites the bytes of one generated codec for another, matching members by name. It needs the
@@ -39,10 +43,17 @@ public final class Converter {
     private final Schema to;
     private final Map<String, Rule> rulesByType = new HashMap<>();
 
+    /// Whether different elements or keys may become equal.
+    private final boolean removesComponents;
+
     public Converter(Schema from, Schema to) {
         assert new SchemaChanges(from, to).rejected().isEmpty();
         this.from = from;
         this.to = to;
+        removesComponents =
+                !from.equals(to)
+                        && to.entries().keySet().stream()
+                                .anyMatch(it -> it.startsWith(Schema.REMOVED));
     }
 
     /// Converts a message.
@@ -78,6 +89,8 @@ public final class Converter {
             var converted = rule.toBytes(in);
             Objects.checkIndex(in.remaining(), 1);
             return converted;
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw new IOException(
                     "the stored data does not match the types with which it is read. Start the"
@@ -94,10 +107,18 @@ public final class Converter {
             rule =
                     from.keyOf(type)
                             .map(this::declared)
-                            .orElseGet(() -> builtIn(BuiltInType.parse(type)));
+                            .orElseGet(() ->
+                                    builtIn(BuiltInType.parse(type), BuiltInType.parse(type)));
             rulesByType.put(type, rule);
         }
         return rule;
+    }
+
+    /// Returns the rule for a component whose integers may have been widened.
+    private Rule rule(String oldType, String newType) {
+        return oldType.equals(newType)
+                ? rule(oldType)
+                : builtIn(BuiltInType.parse(oldType), BuiltInType.parse(newType));
     }
 
     private Rule declared(String key) {
@@ -131,13 +152,21 @@ public final class Converter {
         };
     }
 
-    private Rule builtIn(BuiltInType type) {
+    private Rule builtIn(BuiltInType type, BuiltInType newType) {
+        if (type.integerBytes() < newType.integerBytes()) {
+            return widening(type.integerBytes(), newType.integerBytes());
+        }
         if (type.isScalar()) {
             return scalar(type.name());
         }
-        var parts = type.arguments().stream().map(this::rule).toList();
-        var entry = sequence(parts);
+        var parts =
+                IntStream.range(0, type.arguments().size())
+                        .mapToObj(i -> rule(type.arguments().get(i), newType.arguments().get(i)))
+                        .toList();
+        var plainEntry = sequence(parts);
+        boolean checksKeys = removesComponents && type.hasKeys();
         return (in, out) -> {
+            var entry = checksKeys ? withDistinctKeys(parts, type) : plainEntry;
             int size = type.isOptional() ? Objects.checkIndex(in.get(), 2) : in.getInt();
             var _ = type.isOptional() ? out.put(size) : out.putInt(size);
             if (type.isSorted() && size > 1) {
@@ -152,6 +181,33 @@ public final class Converter {
                     entry.apply(in, out);
                 }
             }
+        };
+    }
+
+    /// Returns a rule for the entries of one container, which rejects the merging of two keys.
+    private static Rule withDistinctKeys(List<Rule> parts, BuiltInType type) {
+        var oldKeys = new TreeMap<byte[], ByteBuffer>(Arrays::compareUnsigned);
+        return (in, out) -> {
+            int start = in.position();
+            var key = parts.getFirst().toBytes(in);
+            var oldKey = in.slice(start, in.position() - start);
+            if (!oldKeys.computeIfAbsent(key, _ -> oldKey).equals(oldKey)) {
+                var reason =
+                        "the stored data cannot be converted: two elements or keys of type %s differ only in a removed component. The data is unchanged. Keep that component."
+                                .formatted(type.arguments().getFirst());
+                throw new UncheckedIOException(reason, new IOException(reason));
+            }
+            out.putRaw(key);
+            parts.subList(1, parts.size()).forEach(part -> part.apply(in, out));
+        };
+    }
+
+    private static Rule widening(int oldBytes, int newBytes) {
+        return (in, out) -> {
+            var value = take(in, oldBytes);
+            var sign = new byte[newBytes - oldBytes];
+            Arrays.fill(sign, (byte) (value[0] < 0 ? -1 : 0));
+            out.putRaw(sign).putRaw(value);
         };
     }
 
@@ -190,8 +246,11 @@ public final class Converter {
     /// Converts the components of a record or state.
     private final class Components implements Rule {
 
-        private final List<Rule> rules;
+        private final List<Rule> rules = new ArrayList<>();
+
+        /// The new position of each stored component, or -1 if it is removed.
         private final int[] newIndexes;
+
         private final boolean hadAddedMap;
         private final boolean hasAddedMap;
 
@@ -200,9 +259,15 @@ public final class Converter {
 
         Components(String key, Map<String, byte[]> initialValues) {
             var oldNames = from.memberNames(key);
-            rules = from.fields(key).stream().map(field -> rule(field.type())).toList();
             newIndexes = oldNames.stream().mapToInt(to.memberNames(key)::indexOf).toArray();
             var fields = to.fields(key);
+            for (var field : from.fields(key)) {
+                int newIndex = newIndexes[rules.size()];
+                rules.add(
+                        newIndex < 0
+                                ? new Converter(from, from).rule(field.type())
+                                : rule(field.type(), fields.get(newIndex).type()));
+            }
             hadAddedMap = from.fields(key).stream().anyMatch(Schema.Field::isAdded);
             hasAddedMap = fields.stream().anyMatch(Schema.Field::isAdded);
             newValues = new byte[fields.size()][];
@@ -222,10 +287,17 @@ public final class Converter {
             int storedCount = rules.size();
             if (hadAddedMap && in.mark().getInt() != ADDED_MARK) {
                 in.reset();
-                buffered[newIndexes[--storedCount]] = EMPTY_MAP;
+                storedCount--;
+                if (newIndexes[storedCount] >= 0) {
+                    buffered[newIndexes[storedCount]] = EMPTY_MAP;
+                }
             }
             int next = 0;
             for (int i = 0; i < storedCount; i++) {
+                if (newIndexes[i] < 0) {
+                    var _ = rules.get(i).toBytes(in);
+                    continue;
+                }
                 while (!hasAddedMap && buffered[next] != null) {
                     out.putRaw(buffered[next++]);
                 }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /// record Note = string text, Level level default:LOW
 /// enum Level = LOW, HIGH
 /// sealed Request = Write, Count
+/// removed record Note = author
 /// ```
 ///
 /// Data directories store these entries, so their syntax is a released format.
@@ -40,6 +41,9 @@ public record Schema(Map<String, String> entries) {
     public static final String RECORD = "record ";
     public static final String ENUM = "enum ";
     public static final String SEALED = "sealed ";
+
+    /// Precedes the key of a record or state, and lists the components whose values may be discarded.
+    public static final String REMOVED = "removed ";
 
     public static final String SEPARATOR = ", ";
 

@@ -16,7 +16,6 @@ public final class SchemaChanges {
     private final Set<String> accepted = new LinkedHashSet<>();
     private final Set<String> rejected = new LinkedHashSet<>();
     private boolean movesBytes;
-    private boolean movesMembers;
 
     public SchemaChanges(Schema from, Schema to) {
         this.from = from;
@@ -24,7 +23,10 @@ public final class SchemaChanges {
         for (var key : from.entries().keySet()) {
             var name = Schema.nameOf(key);
             boolean isSame = Objects.equals(from.entries().get(key), to.entries().get(key));
-            if (isSame || List.of(Schema.REQUESTS, Schema.REPLIES, Schema.CODE).contains(key)) {
+            boolean describesType =
+                    !key.startsWith(Schema.REMOVED)
+                            && !List.of(Schema.REQUESTS, Schema.REPLIES, Schema.CODE).contains(key);
+            if (isSame || !describesType) {
                 continue;
             }
             if (to.has(key)) {
@@ -57,16 +59,16 @@ public final class SchemaChanges {
         return movesBytes;
     }
 
-    /// Returns whether members were added, removed or moved, and not only renamed.
-    boolean movesMembers() {
-        return movesMembers;
-    }
-
     private void compareMembers(String key) {
         var oldNames = from.memberNames(key);
         var newNames = to.memberNames(key);
         for (var name : oldNames) {
-            if (!newNames.contains(name)) {
+            if (newNames.contains(name)) {
+                continue;
+            }
+            if (Schema.hasFields(key) && to.members(Schema.REMOVED + key).contains(name)) {
+                accepted.add(describe(key, name) + " is removed, with its stored values");
+            } else {
                 rejected.add(describe(key, name) + " was removed or renamed");
             }
         }
@@ -82,10 +84,6 @@ public final class SchemaChanges {
             var members = key.equals(Schema.MESSAGES) ? key : "members of " + typeName(key);
             accepted.add("the %s are reordered".formatted(members));
         }
-        movesMembers |=
-                oldNames.size() != newNames.size()
-                        || keptNames.stream()
-                                .anyMatch(it -> oldNames.indexOf(it) != newNames.indexOf(it));
         movesBytes |= Collections.indexOfSubList(to.encodings(key), from.encodings(key)) != 0;
     }
 
@@ -95,9 +93,9 @@ public final class SchemaChanges {
         if (oldIndex >= 0) {
             var old = from.fields(key).get(oldIndex);
             if (!old.type().equals(field.type())) {
-                rejected.add(
-                        "%s has changed from %s to %s"
-                                .formatted(subject, old.type(), field.type()));
+                var change =
+                        "%s has changed from %s to %s".formatted(subject, old.type(), field.type());
+                (BuiltInType.widens(old.type(), field.type()) ? accepted : rejected).add(change);
             } else if (old.isAdded() != field.isAdded()) {
                 accepted.add(
                         subject + (field.isAdded() ? " is now @Added" : " is no longer @Added"));

@@ -179,7 +179,7 @@ public final class StoredSchema {
             return new Reading(
                     converter, changes.accepted(), !changes.movesBytes(), true, clients(stored));
         }
-        if (isForced && !changes.movesMembers()) {
+        if (isForced && Renaming.isBetween(stored, current)) {
             return assuming(current, true);
         }
         throw new IOException(
@@ -190,7 +190,8 @@ public final class StoredSchema {
                                         ? "A forced start accepts new names only if nothing is"
                                                 + " added, removed or moved."
                                         : "Correct the model, or use the previous code. To rename"
-                                                + " something, see \"Schemas\" in the manual."));
+                                                + " or remove something, see \"Schemas\" in the"
+                                                + " manual."));
     }
 
     /// Assumes the writer's schema. The conversion then checks that it accounts for every byte.

@@ -1,0 +1,14 @@
+package dev.ironwright.protocols;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Names components that earlier versions of this record had. An upgraded server discards their
+/// stored values; without this annotation, it rejects the data.
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface RemovedComponents {
+    String[] value();
+}
