@@ -1,12 +1,17 @@
 package dev.ironwright.runtime.service;
 
 import dev.ironwright.runtime.internal.machine.MachineBinding;
+import dev.ironwright.runtime.internal.machine.MachineFormat;
+
+import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Converts the states, commands and replies of a [TypedMachine] to and from JSON.
@@ -18,6 +23,8 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
     private final Type commandType;
     private final Type replyType;
     private final M initial;
+    private final StateLayout layout;
+    private final int version;
 
     TypedBinding(M given) {
         var declared =
@@ -32,6 +39,15 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
         replyType = ValueTypes.argument(declared, 2);
         types = new ValueTypes(stateType, commandType, replyType);
         initial = given;
+        layout = StateLayout.of(stateType);
+        version =
+                Optional.ofNullable(given.getClass().getAnnotation(StateVersion.class))
+                        .map(StateVersion::value)
+                        .orElse(1);
+        if (version < 1) {
+            throw new IllegalArgumentException(
+                    "@StateVersion must be at least 1, but is " + version);
+        }
         var saved = save(initial);
         if (!save(restore(saved)).equals(saved)) {
             throw new IllegalArgumentException(
@@ -70,15 +86,46 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
 
     @Override
     public M restore(String saved) {
+        var stored = MachineFormat.beingRead();
+        if (stored.isPresent() && stored.get().version() > version) {
+            throw new IllegalArgumentException(
+                    "the stored state has @StateVersion(%s), but this code reads only versions up to %s. Start the later code"
+                            .formatted(stored.get().version(), version));
+        }
         try {
-            var state = ValueReader.fromJson(initial.migrate(saved), stateType);
+            var state =
+                    stored.isPresent()
+                            ? convert(saved, stored.get())
+                            : ValueReader.fromJson(initial.migrate(saved), stateType);
             return (M) Objects.requireNonNull(state, "the state is null");
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "%s. Undo that change, or convert the stored state in %s.migrate(String). For another service, use an empty data folder"
+                    "%s. Undo that change, or increase @StateVersion and convert the stored state in %s.migrate(String, int). For another service, use an empty data folder"
                             .formatted(e.getMessage(), initial.getClass().getSimpleName()),
                     e);
         }
+    }
+
+    /// Reads a state that other code has saved.
+    private @Nullable Object convert(String saved, MachineFormat stored) {
+        boolean isNewVersion = stored.version() < version;
+        var json = initial.migrate(saved);
+        if (isNewVersion) {
+            json = initial.migrate(json, stored.version());
+        }
+        var storedLayout = new StateLayout(stored.entries());
+        if (!storedLayout.isKnown()) {
+            return ValueReader.stateFromJson(json, stateType, ValueReader.Mode.UNKNOWN_TYPES);
+        }
+        new LayoutChanges(storedLayout, layout).requireMigrated(saved, json, isNewVersion);
+        return ValueReader.stateFromJson(json, stateType, ValueReader.Mode.OTHER_TYPES);
+    }
+
+    @Override
+    public Map<String, String> format() {
+        var entries = new TreeMap<>(layout.entries());
+        entries.put(MachineFormat.VERSION, Integer.toString(version));
+        return entries;
     }
 
     @Override
@@ -88,7 +135,8 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
 
     @Override
     public String fingerprint() {
-        return types.description() + "\n" + save(initial);
+        // Releases before 0.4.0 had no versions.
+        return types.description() + "\n" + save(initial) + (version == 1 ? "" : "\n" + version);
     }
 
     String encodeCommand(C command) {

@@ -26,4 +26,12 @@ public interface TypedMachine<M extends TypedMachine<M, C, R>, C, R> {
     default String migrate(String saved) {
         return saved;
     }
+
+    /// Converts the JSON of a state that an earlier [StateVersion] has stored. It is called once for
+    /// such a state, on the initial state and after [#migrate(String)].
+    ///
+    /// Every replica converts its own copy, so the result must depend only on the arguments.
+    default String migrate(String saved, int storedVersion) {
+        return saved;
+    }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,25 +28,46 @@ final class ValueReader {
     private static final int MAX_COMMAND_DEPTH = 255;
 
     private final JsonReader in;
-    private final boolean allowsNull;
+    private final Mode mode;
 
-    private ValueReader(String json, boolean isCommand) {
+    /// The origin of the text, which determines how strictly it is read.
+    enum Mode {
+        /// A state or reply of this code.
+        VALUE,
+        COMMAND,
+        /// A state of other code. Each scalar must be written as this code would write it.
+        OTHER_TYPES,
+        /// The same, but the writer's types are unknown, so null may be an empty `Optional`.
+        UNKNOWN_TYPES;
+
+        boolean isFromOtherCode() {
+            return this == OTHER_TYPES || this == UNKNOWN_TYPES;
+        }
+    }
+
+    private ValueReader(String json, Mode mode) {
         in = new JsonReader(new StringReader(json));
-        in.setNestingLimit(isCommand ? MAX_COMMAND_DEPTH : Integer.MAX_VALUE);
-        allowsNull = !isCommand;
+        in.setNestingLimit(mode == Mode.COMMAND ? MAX_COMMAND_DEPTH : Integer.MAX_VALUE);
+        this.mode = mode;
+    }
+
+    /// Reads a state that other code has saved.
+    static @Nullable Object stateFromJson(String json, Type type, Mode mode) {
+        assert mode.isFromOtherCode();
+        return new ValueReader(json, mode).readAll(type);
     }
 
     /// Reads a state or a reply.
     ///
     /// @throws IllegalArgumentException if the text does not fit the type
     static @Nullable Object fromJson(String json, Type type) {
-        return new ValueReader(json, false).readAll(type);
+        return new ValueReader(json, Mode.VALUE).readAll(type);
     }
 
     /// Reads a command, which must not contain null: a collection and its restored copy may
     /// differ in whether they accept it.
     static Object commandFromJson(String json, Type type) {
-        return Objects.requireNonNull(new ValueReader(json, true).readAll(type));
+        return Objects.requireNonNull(new ValueReader(json, Mode.COMMAND).readAll(type));
     }
 
     private @Nullable Object readAll(Type type) {
@@ -67,8 +89,15 @@ final class ValueReader {
         var raw = ValueTypes.rawClass(type);
         if (in.peek() == JsonToken.NULL) {
             in.nextNull();
-            if (raw != Optional.class && (raw.isPrimitive() || !allowsNull)) {
+            if (raw != Optional.class && (raw.isPrimitive() || mode == Mode.COMMAND)) {
                 throw new IllegalArgumentException(place + " is null; use an Optional instead");
+            }
+            if (raw != Optional.class && raw != Void.class && mode == Mode.UNKNOWN_TYPES) {
+                throw new IllegalArgumentException(
+                        place
+                                + " is null, and the data does not say whether it was an Optional."
+                                + " If it was not, first start the unchanged machine once with this"
+                                + " library");
             }
             return raw == Optional.class ? Optional.empty() : null;
         }
@@ -102,12 +131,13 @@ final class ValueReader {
         while (in.hasNext()) {
             var name = in.nextName();
             var component =
-                    type.components().stream()
-                            .filter(it -> it.name().equals(name))
-                            .findFirst()
-                            .orElseThrow(() -> unknown(raw, "component", name));
-            requireDistinct(!values.containsKey(name), place);
-            values.put(name, read(component.type(), raw.getSimpleName() + "." + name));
+                    type.components().stream().filter(it -> it.name().equals(name)).findFirst();
+            if (component.isPresent()) {
+                requireDistinct(!values.containsKey(name), place);
+                values.put(name, read(component.get().type(), raw.getSimpleName() + "." + name));
+            } else if (!mode.isFromOtherCode() || !skipEmptyValue()) {
+                throw unknown(raw, "component", name);
+            }
         }
         in.endObject();
         var arguments =
@@ -117,6 +147,31 @@ final class ValueReader {
                                         ? values.get(it.name())
                                         : emptyValue(raw, it));
         return type.create(arguments.toArray());
+    }
+
+    /// Skips an empty collection or `Optional`, and returns false if the next value is another one.
+    private boolean skipEmptyValue() throws IOException {
+        switch (in.peek()) {
+            case NULL -> in.nextNull();
+            case BEGIN_ARRAY -> {
+                in.beginArray();
+                if (in.hasNext()) {
+                    return false;
+                }
+                in.endArray();
+            }
+            case BEGIN_OBJECT -> {
+                in.beginObject();
+                if (in.hasNext()) {
+                    return false;
+                }
+                in.endObject();
+            }
+            default -> {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static @Nullable Object emptyValue(Class<?> owner, RecordType.Component component) {
@@ -158,7 +213,7 @@ final class ValueReader {
         if (in.peek() == JsonToken.BEGIN_OBJECT) {
             for (in.beginObject(); in.hasNext(); count++) {
                 entries.put(
-                        parse(in.nextName(), ValueTypes.rawClass(keyType), place),
+                        parse(in.nextName(), JsonToken.STRING, ValueTypes.rawClass(keyType), place),
                         read(valueType, place));
             }
             in.endObject();
@@ -175,13 +230,35 @@ final class ValueReader {
     }
 
     private Object readScalar(Class<?> raw, String place) throws IOException {
+        var token = in.peek();
         var text =
-                switch (in.peek()) {
+                switch (token) {
                     case BOOLEAN -> String.valueOf(in.nextBoolean());
                     case NUMBER, STRING -> in.nextString();
                     default -> throw mismatch(place);
                 };
-        return parse(text, raw, place);
+        return parse(text, token, raw, place);
+    }
+
+    private Object parse(String text, JsonToken token, Class<?> raw, String place) {
+        var value = parse(text, raw, place);
+        if (mode.isFromOtherCode() && !isWrittenAs(value, token, text)) {
+            throw new IllegalArgumentException(
+                    "a stored value of %s is not written like the type %s, so it might change"
+                            .formatted(place, raw.getSimpleName()));
+        }
+        return value;
+    }
+
+    private static boolean isWrittenAs(Object value, JsonToken token, String text) {
+        var expected = ValueWriter.textOf(value);
+        if (token != ValueWriter.tokenOf(value)) {
+            return false;
+        }
+        // A migration may write 5 for 5.0.
+        return token == JsonToken.NUMBER
+                ? new BigDecimal(text).compareTo(new BigDecimal(expected)) == 0
+                : text.equals(expected);
     }
 
     private static Object parse(String text, Class<?> raw, String place) {

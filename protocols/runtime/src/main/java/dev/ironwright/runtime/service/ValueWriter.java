@@ -1,5 +1,6 @@
 package dev.ironwright.runtime.service;
 
+import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 
 import dev.ironwright.runtime.internal.machine.Fields;
@@ -76,14 +77,28 @@ final class ValueWriter {
     }
 
     private void writeScalar(Object value) throws IOException {
-        switch (value) {
-            case Boolean _, Byte _, Short _, Integer _, Long _ -> out.jsonValue(value.toString());
-            case Float _, Double _ when Double.isFinite(((Number) value).doubleValue()) ->
-                    out.jsonValue(value.toString());
-            case Enum<?> it -> out.value(it.name());
-            case byte[] it -> out.value(Base64.getEncoder().encodeToString(it));
-            default -> out.value(value.toString());
-        }
+        var _ =
+                tokenOf(value) == JsonToken.STRING
+                        ? out.value(textOf(value))
+                        : out.jsonValue(textOf(value));
+    }
+
+    static JsonToken tokenOf(Object scalar) {
+        return switch (scalar) {
+            case Boolean _ -> JsonToken.BOOLEAN;
+            case Byte _, Short _, Integer _, Long _ -> JsonToken.NUMBER;
+            case Float _, Double _ when Double.isFinite(((Number) scalar).doubleValue()) ->
+                    JsonToken.NUMBER;
+            default -> JsonToken.STRING;
+        };
+    }
+
+    static String textOf(Object scalar) {
+        return switch (scalar) {
+            case Enum<?> it -> it.name();
+            case byte[] it -> Base64.getEncoder().encodeToString(it);
+            default -> scalar.toString();
+        };
     }
 
     /// Writes an object if the keys are strings, and an array of pairs otherwise.

@@ -195,7 +195,8 @@ public final class CodeDigest {
         var owner = method.parent().orElseThrow();
         var name = method.methodName().stringValue();
         var code = method.code();
-        if (code.isPresent() && !isExcluded(owner, name) && !NodeAdditions.includes(method)) {
+        boolean isAddition = NodeAdditions.includes(method) || OperatorMethods.includes(method);
+        if (code.isPresent() && !isExcluded(owner, name) && !isAddition) {
             var elements =
                     code.get()
                             .elementStream()

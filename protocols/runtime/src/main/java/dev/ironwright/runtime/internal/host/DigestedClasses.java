@@ -82,6 +82,7 @@ final class DigestedClasses {
                 names.remove(it.owner().asInternalName());
             }
         }
+        names.removeAll(OperatorMethods.classesOnlyUsedIn(type));
         return names;
     }
 

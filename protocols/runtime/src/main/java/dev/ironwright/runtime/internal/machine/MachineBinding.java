@@ -2,6 +2,7 @@ package dev.ironwright.runtime.internal.machine;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /// The operations of an application's state machine, on the texts that the protocol replicates.
 ///
@@ -21,6 +22,12 @@ public interface MachineBinding<M> {
     String save(M machine);
 
     M restore(String saved);
+
+    /// Describes the types and the version of what [#save] writes, as the properties of a
+    /// [MachineFormat]. It is empty if the machine defines its own format.
+    default Map<String, String> format() {
+        return Map.of();
+    }
 
     /// Returns the classes whose code determines the replies.
     default List<Class<?>> classes() {

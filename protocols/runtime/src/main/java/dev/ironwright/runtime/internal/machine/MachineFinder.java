@@ -40,14 +40,18 @@ public final class MachineFinder {
         var unvisited = new ArrayDeque<>(List.of(record));
         while (!unvisited.isEmpty()) {
             var value = unvisited.remove();
-            var codec = CODECS.get(value.getClass());
-            if (codec.isPresent()) {
-                machines.add(new Machine(value, codec.get().save, codec.get().restored));
+            var machine = asMachine(value);
+            if (machine.isPresent()) {
+                machines.add(machine.get());
             } else {
                 partsOf(value).filter(Objects::nonNull).forEach(unvisited::add);
             }
         }
         return machines;
+    }
+
+    static Optional<Machine> asMachine(Object value) {
+        return CODECS.get(value.getClass()).map(it -> new Machine(value, it.save, it.restored));
     }
 
     private static Stream<?> partsOf(Object value) {
