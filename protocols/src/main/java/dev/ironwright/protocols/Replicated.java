@@ -20,6 +20,10 @@ import java.lang.annotation.Target;
 /// - `long term(S state)`, optionally: the term, view or ballot, which an embedded node reports
 ///   with its leadership. It must increase from each leader to the next
 /// - `long appliedIndex(S state)`, optionally: the number of applied log entries, to report lag
+///   and to reject a replica that lags at an upgrade
+/// - `Object appliedState(S state)`, optionally: the part of the state that is equal on all
+///   replicas with the same `appliedIndex`, which `status` compares. No action may call it, because
+///   it is not part of the code digest
 /// - `boolean defersElection(S state)`, only if a lost leader is not replaced until a request
 ///   arrives: true while no request waits. Otherwise a cluster without a leader is unhealthy.
 @Retention(RetentionPolicy.RUNTIME)

@@ -357,6 +357,8 @@ class FaultyStateMachinesTest {
                     assertThrows(IOException.class, () -> cluster.run("backup", backup.toString()));
             assertContains("the field Tally.count differs", failure.getMessage());
             assertFalse(Files.exists(backup));
+            var stopFailure = assertThrows(IOException.class, () -> cluster.stop(0));
+            assertContains("the field Tally.count differs", stopFailure.getMessage());
         }
     }
 }

@@ -141,6 +141,59 @@ class ModelUpgradeTest {
     }
 
     @Test
+    void forcedRenamingOfATypeWhoseMembersMoveIsRejected() throws Exception {
+        var source =
+                todo(
+                        "record Task(String text) {}",
+                        "enum Level { LOW, HIGH }\nrecord Task(String text, Level level) {}",
+                        "new Task(it.text)",
+                        "new Task(it.text, Level.HIGH)");
+        assertTasks(1, code(source), "Append a");
+        var renamed = edited(source, "Level", "Priority");
+        Files.createFile(folder.resolve("data/node0/force-recovery"));
+        assertRejected("only if nothing is added", code(edited(renamed, "LOW,", "LOW, MEDIUM,")));
+        assertTasks(1, code(renamed), "Count");
+    }
+
+    @Test
+    void integersAreWidenedAndComponentsAreRemovedOnRequest() throws Exception {
+        var narrow =
+                todo(
+                        "record Task(String text) {}",
+                        "record Task(String text, List<Integer> costs, Optional<String> note) {}",
+                        "new Task(it.text)",
+                        "new Task(it.text, List.of(-1, 7), Optional.of(it.text))",
+                        "import java.util.List;",
+                        "import java.util.*;");
+        assertTasks(1, code(narrow), "Append a");
+        var wide =
+                edited(
+                        narrow,
+                        "List<Integer>",
+                        "List<Long>",
+                        "-1, 7",
+                        "-1L, 7L",
+                        ", Optional<String> note",
+                        "",
+                        ", Optional.of(it.text)",
+                        "");
+        assertRejected("Task.note was removed or renamed", code(wide));
+        var declared =
+                code(
+                        edited(
+                                wide,
+                                "record Task(",
+                                "@dev.ironwright.protocols.RemovedComponents(\"note\") record"
+                                        + " Task("));
+        try (var cluster = new SteppedCluster(folder.resolve("data"), declared, 1)) {
+            cluster.start(declared, Map.of());
+            assertEquals(List.of("[Task[text=a, costs=[-1, 7]]]"), cluster.field("tasks"));
+            cluster.stop();
+        }
+        assertRejected("from list<int64> to list<int32>", code(narrow));
+    }
+
+    @Test
     void journalIsNotReplayedWithOtherTagsEvenIfForced() throws Exception {
         try (var cluster = new SteppedCluster(folder.resolve("data"), code(todo()), 1)) {
             cluster.start(code(todo()), Map.of());

@@ -97,7 +97,7 @@ final class ModelVersions {
         assertEquals(before, contents(data));
     }
 
-    private static Map<Path, ByteBuffer> contents(Path folder) throws IOException {
+    static Map<Path, ByteBuffer> contents(Path folder) throws IOException {
         var contents = new TreeMap<Path, ByteBuffer>();
         try (var files = Files.walk(folder)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {

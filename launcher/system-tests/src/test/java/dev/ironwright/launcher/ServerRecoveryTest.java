@@ -222,7 +222,7 @@ class ServerRecoveryTest {
             cluster.start(code, Map.of());
             assertEquals("20000", cluster.ask("x"));
             cluster.stop();
-            var changed = model(LEDGER.replace("int height", "long height"));
+            var changed = model(LEDGER.replace("int height", "double height"));
             assertRejected("Block.height has changed", () -> cluster.start(changed, Map.of()));
             var extendedSource =
                     LEDGER.replace("Block top)", "Block top, int stride)")

@@ -55,6 +55,11 @@ final class SlowSnapshots implements Executor {
             }
 
             @Override
+            public void allowUndo() throws IOException {
+                journal.allowUndo();
+            }
+
+            @Override
             public long incarnation() {
                 return journal.incarnation();
             }

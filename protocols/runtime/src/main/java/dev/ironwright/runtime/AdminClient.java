@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -74,8 +75,8 @@ final class AdminClient implements AutoCloseable {
         var captureRequest = AdminConnection.newRequest(AdminService.OP_CAPTURE);
         newIncarnations.forEach(
                 (server, incarnation) -> captureRequest.putHostName(server).putLong(incarnation));
-        broadcast(pauseRequest.finish());
-        broadcast(captureRequest.finish());
+        var _ = ask(connections.keySet(), pauseRequest.finish());
+        var _ = ask(connections.keySet(), captureRequest.finish());
         var imagesByServer = new LinkedHashMap<HostName, ServerImage>();
         for (var connectionEntry : connections.entrySet()) {
             imagesByServer.put(
@@ -84,11 +85,17 @@ final class AdminClient implements AutoCloseable {
         return imagesByServer;
     }
 
-    private void broadcast(byte[] request) throws IOException, InterruptedException {
-        connections.values().forEach(connection -> connection.send(request));
-        for (var connection : connections.values()) {
-            var _ = connection.receive();
+    /// Sends a request to some reachable servers at once, and returns their responses.
+    Map<HostName, byte[]> ask(Collection<HostName> servers, byte[] request)
+            throws IOException, InterruptedException {
+        var asked = new LinkedHashMap<>(connections);
+        asked.keySet().retainAll(servers);
+        asked.values().forEach(connection -> connection.send(request));
+        var responses = new LinkedHashMap<HostName, byte[]>();
+        for (var entry : asked.entrySet()) {
+            responses.put(entry.getKey(), entry.getValue().receive());
         }
+        return responses;
     }
 
     @Override

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.Gson;
 
 import dev.ironwright.runtime.internal.host.Snapshots;
-import dev.ironwright.runtime.internal.host.UpgradeCheck;
 import dev.ironwright.runtime.internal.io.ByteReader;
 import dev.ironwright.runtime.internal.io.ByteWriter;
 import dev.ironwright.runtime.internal.net.Administrators;
@@ -24,7 +23,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -50,6 +53,12 @@ final class AdminService {
     /// Returns a chunk of the captured [ServerImage], empty at its end. Argument: the offset.
     static final int OP_READ_IMAGE = 4;
 
+    /// Returns the log entries of the connection's [StateSamples], which the first call starts.
+    static final int OP_SAMPLED_INDEXES = 5;
+
+    /// Returns the digest of a sample, and discards the samples. Argument: the log entry.
+    static final int OP_STATE_DIGEST = 6;
+
     static final int RESPONSE_OK = 0;
     static final int RESPONSE_FAILED = 1;
 
@@ -58,6 +67,7 @@ final class AdminService {
 
     private static final int PAUSED_TICK_MILLIS = 10;
     private static final int CHUNK_BYTES = 1 << 20;
+    private static final int MAX_WAITING_DIGESTS = 16;
 
     private final ClusterConfiguration configuration;
     private final TcpTransport transport;
@@ -67,6 +77,18 @@ final class AdminService {
     private final ServerEventLogger events;
     private final Consumer<String> log;
     private final Map<Connection, CompletableFuture<byte[]>> imagesByConnection = new HashMap<>();
+    private final Map<Connection, StateSamples> samplesByConnection = new HashMap<>();
+
+    /// Computes one digest at a time, because each may hold a copy of the state.
+    private final Executor digester =
+            new ThreadPoolExecutor(
+                    0,
+                    1,
+                    1,
+                    TimeUnit.SECONDS,
+                    new ArrayBlockingQueue<>(MAX_WAITING_DIGESTS),
+                    Thread.ofPlatform().daemon().name("digest").factory());
+
     private @Nullable Connection pausingConnection;
     private long pauseStartNanos;
     private long lastObservedMillis;
@@ -93,6 +115,7 @@ final class AdminService {
         }
         pausingConnection = null;
         long delayMillis = hostLoop.turn(nowMillis);
+        samplesByConnection.values().forEach(StateSamples::sample);
         if (nowMillis != lastObservedMillis) {
             lastObservedMillis = nowMillis;
             status.healthMonitor().sendDueProbes();
@@ -124,6 +147,7 @@ final class AdminService {
 
     void onClosed(Connection connection, CloseReason reason, String detail) {
         imagesByConnection.keySet().remove(connection);
+        samplesByConnection.remove(connection);
         if (connection.equals(pausingConnection)) {
             pausingConnection = null;
         }
@@ -170,6 +194,12 @@ final class AdminService {
             case OP_READ_IMAGE -> {
                 return readImageChunk(connection, in.readVarInt());
             }
+            case OP_SAMPLED_INDEXES -> {
+                return CompletableFuture.completedFuture(sampledIndexes(connection));
+            }
+            case OP_STATE_DIGEST -> {
+                return stateDigest(connection, in.readLong());
+            }
             case OP_PAUSE -> pauseHost(connection, in);
             case OP_CAPTURE -> captureState(connection, in);
             default ->
@@ -177,6 +207,39 @@ final class AdminService {
                             "unknown operation. Use the servers' version of Ironwright.");
         }
         return CompletableFuture.completedFuture(new byte[0]);
+    }
+
+    private byte[] sampledIndexes(Connection connection) throws IOException {
+        var samples = samplesByConnection.get(connection);
+        if (samples == null) {
+            samples = new StateSamples(hostLoop);
+            samplesByConnection.put(connection, samples);
+        }
+        var out = new ByteWriter(64);
+        samples.indexes().forEach(out::putLong);
+        return out.finish();
+    }
+
+    private CompletableFuture<byte[]> stateDigest(Connection connection, long index)
+            throws IOException {
+        var samples = samplesByConnection.remove(connection);
+        if (samples == null) {
+            throw new IOException("no state has been sampled");
+        }
+        var computation = samples.digestAt(index);
+        var digest = new CompletableFuture<byte[]>();
+        try {
+            digester.execute(() -> {
+                try {
+                    digest.complete(computation.call().getBytes(UTF_8));
+                } catch (Exception e) {
+                    digest.completeExceptionally(e);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            throw new IOException("too many comparisons are in progress", e);
+        }
+        return digest;
     }
 
     private void pauseHost(Connection connection, ByteReader in) throws IOException {
@@ -221,9 +284,7 @@ final class AdminService {
         }
         var hostState = Snapshots.captureVerified(durableHost);
         var identityProperties = durableHost.setup().identityInCluster(configuration.name());
-        if (!durableHost.upgradeBaseline.isEmpty()) {
-            identityProperties.put(UpgradeCheck.BASELINE_DIGEST_KEY, durableHost.upgradeBaseline);
-        }
+        durableHost.upgradeBaseline.addTo(identityProperties);
         durableHost.assumedClients.ifPresent(
                 it -> identityProperties.put(StoredSchema.CLIENTS_KEY, it));
         long incarnation = hostLoop.incarnation();

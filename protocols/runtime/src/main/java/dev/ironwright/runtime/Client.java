@@ -101,6 +101,16 @@ public final class Client implements AutoCloseable {
     public static Client connect(
             HostCode hostCode, ClusterConfiguration configuration, int maxInFlight)
             throws IOException {
+        return connect(hostCode, configuration, maxInFlight, false);
+    }
+
+    /// @param startsElections whether the client sends only the requests of an [IdleElection]
+    static Client connect(
+            HostCode hostCode,
+            ClusterConfiguration configuration,
+            int maxInFlight,
+            boolean startsElections)
+            throws IOException {
         if (maxInFlight < 1 || maxInFlight > ServerConnections.MOST_SESSIONS) {
             throw new IllegalArgumentException(
                     "the limit on concurrent requests must be from 1 to %d, but is %d"
@@ -111,7 +121,8 @@ public final class Client implements AutoCloseable {
                         configuration,
                         Math.min(
                                 maxInFlight + SPARE_SESSION_COUNT, ServerConnections.MOST_SESSIONS),
-                        Optional.of(hostCode));
+                        Optional.of(hostCode),
+                        startsElections);
         var client = new Client(hostCode, configuration, maxInFlight, connections);
         connections.every(TICK_MILLIS, client::tick);
         return client;

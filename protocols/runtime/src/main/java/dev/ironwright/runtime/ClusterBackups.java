@@ -7,6 +7,7 @@ import dev.ironwright.runtime.internal.host.DurableHost;
 import dev.ironwright.runtime.internal.host.HostSnapshot;
 import dev.ironwright.runtime.internal.host.Rebuilding;
 import dev.ironwright.runtime.internal.host.Snapshots;
+import dev.ironwright.runtime.internal.host.UpgradeBaseline;
 import dev.ironwright.runtime.internal.host.UpgradeCheck;
 import dev.ironwright.runtime.internal.io.LargeStack;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
@@ -115,7 +116,13 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
         }
     }
 
-    void replaceLostServers(AdminClient adminClient, List<HostName> lostServers)
+    /// The origin of a replacement's state.
+    ///
+    /// @param source the survivor that had applied the most log entries
+    /// @param states the comparison of the survivors
+    record Replaced(HostName source, StateComparison states) {}
+
+    Replaced replaceLostServers(AdminClient adminClient, List<HostName> lostServers)
             throws IOException, InterruptedException {
         for (var server : lostServers) {
             if (Rebuilding.obstacle(hostSetup(server)).isPresent()) {
@@ -134,17 +141,42 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                                 + " replace it in the same command.");
             }
         }
+        var states = StateComparison.of(adminClient);
+        requireAgreement(states);
         var incarnations = newIncarnations(lostServers);
         // Fencing cannot be undone, so find out first whether the servers can be rebuilt and
         // their directories written.
         var _ = withRebuiltImages(adminClient.captureServerImages(Map.of()), incarnations);
         try (var installer = new DirectoryInstaller()) {
             installer.prepare(dataDirectories(lostServers), FolderDisk::open);
-            installImages(
-                    installer,
-                    withRebuiltImages(adminClient.captureServerImages(incarnations), incarnations),
-                    lostServers);
+            var survivors = adminClient.captureServerImages(incarnations);
+            installImages(installer, withRebuiltImages(survivors, incarnations), lostServers);
+            return new Replaced(mostAdvanced(survivors), states);
         }
+    }
+
+    /// Any survivor may become the source, and a copy of a wrong state could outvote the right one.
+    private static void requireAgreement(StateComparison states) throws IOException {
+        if (!states.differing().isEmpty()) {
+            throw new IOException(
+                    "nothing was written, because the states of the other servers differ at log entry %s: %s. Stop each server that is wrong, and name it in the same command; see \"Replicas that differ\" in the manual."
+                            .formatted(states.index(), states.digests()));
+        }
+        if (!states.failure().isEmpty()) {
+            throw new IOException(
+                    "nothing was written, because the states of the other servers cannot be"
+                            + " compared: "
+                            + states.failure());
+        }
+    }
+
+    private HostName mostAdvanced(Map<HostName, ServerImage> images) throws IOException {
+        var indexes = new LinkedHashMap<HostName, Long>();
+        for (var image : images.entrySet()) {
+            var view = restoreHost(image.getKey(), image.getValue()).host.replicaView();
+            indexes.put(image.getKey(), view.map(it -> it.appliedIndex().orElse(0)).orElse(-1L));
+        }
+        return Collections.max(indexes.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
     /// Returns a backup image for every server, in configuration order. The images of lost
@@ -180,17 +212,16 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
             timeMillis = Math.max(timeMillis, host.timeMillis);
         }
         var allServers = configuration.servers();
+        // The survivors have accepted each other, so their baselines differ only by forced starts.
         var newestBaselineImage =
-                capturedImages.values().stream()
-                        .max(
-                                Comparator.comparing(
-                                        image -> image.property(UpgradeCheck.BASELINE_DIGEST_KEY)))
-                        .orElseThrow();
+                Collections.max(
+                        capturedImages.values(),
+                        Comparator.comparing(
+                                image -> UpgradeBaseline.in(image.properties()),
+                                UpgradeBaseline.PREFERENCE));
         for (var server : lostServerIncarnations.keySet()) {
             var properties = hostSetup(server).identityInCluster(configuration.name());
-            properties.put(
-                    UpgradeCheck.BASELINE_DIGEST_KEY,
-                    newestBaselineImage.property(UpgradeCheck.BASELINE_DIGEST_KEY));
+            UpgradeBaseline.in(newestBaselineImage.properties()).addTo(properties);
             properties.replaceAll((key, value) ->
                     key.equals(StoredSchema.CLIENTS_KEY)
                             ? newestBaselineImage.properties().getOrDefault(key, value)

@@ -12,6 +12,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +137,8 @@ public final class ClusterCommands {
                         Path.of(arguments.operands().getFirst()),
                         servers,
                         arguments.restoreToken(servers.size() < configuration.servers().size()));
-                printDirectories(servers, "Start the servers once all of them are restored.");
+                printDirectories(
+                        servers, "Start the servers once all of them are restored.", Map.of());
             }
             default -> {
                 try (var adminClient = AdminClient.connect(configuration, timeout)) {
@@ -149,9 +151,12 @@ public final class ClusterCommands {
 
     private boolean runAdminCommand(AdminClient adminClient)
             throws IOException, InterruptedException, TimeoutException {
-        var status = new ClusterStatus(configuration, adminClient);
+
         switch (arguments.command()) {
             case "status" -> {
+                var status =
+                        new ClusterStatus(
+                                configuration, adminClient, StateComparison.of(adminClient));
                 printResult(status.toTable(), status.toJsonFields());
                 return status.isHealthy();
             }
@@ -177,12 +182,20 @@ public final class ClusterCommands {
             }
             case "replace" -> {
                 var lostServers = arguments.serverOperands(0, configuration.servers());
-                clusterData.replaceLostServers(adminClient, lostServers);
+                var replaced = clusterData.replaceLostServers(adminClient, lostServers);
+                var advice =
+                        new ArrayList<>(
+                                List.of("The state is that of %s.".formatted(replaced.source())));
+                replaced.states().summary().ifPresent(advice::add);
+                advice.add("Start %s now.".formatted(String.join(", ", toStrings(lostServers))));
                 printDirectories(
                         lostServers,
-                        "Start %s now.".formatted(String.join(", ", toStrings(lostServers))));
+                        String.join(" ", advice),
+                        Map.of("source", replaced.source().toString()));
             }
-            default -> changeMembers(status);
+            default ->
+                    changeMembers(
+                            new ClusterStatus(configuration, adminClient, StateComparison.NONE));
         }
         return true;
     }
@@ -250,11 +263,13 @@ public final class ClusterCommands {
                 Map.of("members", toStrings(members)));
     }
 
-    private void printDirectories(List<HostName> servers, String nextStepHint) {
+    private void printDirectories(
+            List<HostName> servers, String nextStepHint, Map<String, Object> otherFields) {
         var directories = toStrings(clusterData.dataDirectories(servers));
+        var fields = new TreeMap<>(otherFields);
+        fields.put("directories", directories);
         printResult(
-                "Created %s. %s".formatted(String.join(", ", directories), nextStepHint),
-                Map.of("directories", directories));
+                "Created %s. %s".formatted(String.join(", ", directories), nextStepHint), fields);
     }
 
     private static List<String> toStrings(Collection<?> values) {

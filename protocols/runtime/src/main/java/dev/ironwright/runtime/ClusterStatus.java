@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /// Summarizes the statuses of a cluster's servers.
-record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient) {
+record ClusterStatus(
+        ClusterConfiguration configuration, AdminClient adminClient, StateComparison states) {
 
     private static final String ROW_FORMAT = "%-12s %-22s %-12s %-9s %-9s %s";
 
@@ -24,7 +25,10 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
         var statuses = adminClient.statusByServer.values();
         return isReplicated()
                 ? statuses.stream()
-                        .anyMatch(status -> status.has("leader") && isSet(status, "serving"))
+                        .anyMatch(status ->
+                                status.has("leader")
+                                        && (isSet(status, "serving")
+                                                || isSet(status, "handlesRequests")))
                 : isHealthy();
     }
 
@@ -33,9 +37,11 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
                 .anyMatch(status -> status.has("leader"));
     }
 
-    /// Returns whether every server responds, is serving and has a link to all of its peers.
+    /// Returns whether every server responds, is serving and has a link to all of its peers, and
+    /// no states differ.
     boolean isHealthy() {
         return adminClient.errorsByUnreachableServer.isEmpty()
+                && states.differing().isEmpty()
                 && adminClient.statusByServer.values().stream()
                         .allMatch(status -> problems(status).isEmpty());
     }
@@ -63,6 +69,8 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
                 isServing(),
                 "lag",
                 lagByReplica(),
+                "states",
+                states.toJsonFields(),
                 "servers",
                 adminClient.statusByServer,
                 "unreachable",
@@ -102,6 +110,8 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
         var lines = new ArrayList<String>();
         lines.add(ROW_FORMAT.formatted("SERVER", "ADDRESS", "ROLE", "UPTIME", "LAG", "PROBLEM"));
         configuration.servers().forEach(server -> lines.add(row(server)));
+        lines.addAll(rejections());
+        states.summary().ifPresent(lines::add);
         lines.add(summary());
         return String.join(System.lineSeparator(), lines);
     }
@@ -109,10 +119,17 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
     private String row(HostName server) {
         var address = configuration.address(server);
         var status = adminClient.statusByServer.get(server);
-        var problem =
+        var problems =
                 status == null
-                        ? adminClient.errorsByUnreachableServer.getOrDefault(server, "")
-                        : String.join("; ", problems(status));
+                        ? new ArrayList<>(
+                                List.of(
+                                        adminClient.errorsByUnreachableServer.getOrDefault(
+                                                server, "")))
+                        : new ArrayList<>(problems(status));
+        if (states.differing().contains(server)) {
+            problems.add("state differs");
+        }
+        var problem = String.join("; ", problems);
         return ROW_FORMAT.formatted(
                 server,
                 address.getHostString() + ":" + address.getPort(),
@@ -120,6 +137,24 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
                 status == null ? "-" : status.get("upSeconds") + "s",
                 lagLabel(server),
                 problem.isEmpty() ? "-" : problem);
+    }
+
+    /// Returns a line for each rejected handshake.
+    private List<String> rejections() {
+        var lines = new ArrayList<String>();
+        adminClient.statusByServer.forEach((server, status) ->
+                rejectedPeers(status)
+                        .values()
+                        .forEach(reason ->
+                                lines.add(server + " reports that " + reason.getAsString())));
+        return lines;
+    }
+
+    /// Releases before 0.4.0 report none.
+    private static Map<String, JsonElement> rejectedPeers(JsonObject status) {
+        return status.has("rejectedPeers")
+                ? status.getAsJsonObject("rejectedPeers").asMap()
+                : Map.of();
     }
 
     /// Shows log entries or, for a model that reports none, the unacknowledged bytes.
@@ -147,8 +182,14 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
         if (status.has("problem")) {
             problems.add(status.get("problem").getAsString());
         }
-        if (!missingPeers(status).isEmpty()) {
-            problems.add("no link to " + String.join(", ", missingPeers(status)));
+        var rejected = rejectedPeers(status).keySet();
+        var unlinked = missingPeers(status).stream().filter(it -> !rejected.contains(it)).toList();
+        if (!rejected.isEmpty()) {
+            problems.remove("no link to " + String.join(", ", missingPeers(status)));
+            problems.add("rejects " + String.join(", ", rejected));
+        }
+        if (!unlinked.isEmpty()) {
+            problems.add("no link to " + String.join(", ", unlinked));
         }
         return problems;
     }
@@ -167,7 +208,7 @@ record ClusterStatus(ClusterConfiguration configuration, AdminClient adminClient
         return isSet(status, "leader");
     }
 
-    private static boolean isSet(JsonObject status, String key) {
+    static boolean isSet(JsonObject status, String key) {
         return status.has(key) && status.get(key).getAsBoolean();
     }
 

@@ -72,6 +72,11 @@ final class HealthMonitor implements Transport.Listener {
 
     /// Returns the reason why this server is not serving, if it is not.
     Optional<String> problem() {
+        return serviceProblem().or(hostLoop::storageProblem);
+    }
+
+    /// Returns why requests may fail now. They still succeed during a problem of the storage.
+    private Optional<String> serviceProblem() {
         if (!isLive()) {
             return Optional.of(STALLED);
         }
@@ -133,6 +138,19 @@ final class HealthMonitor implements Transport.Listener {
         var peers = peerConnectivity();
         peers.replaceAll((peer, _) -> health.isResponsive(peer));
         fields.put("peers", peers);
+        fields.put("handlesRequests", serviceProblem().isEmpty());
+        fields.put("rejectedPeers", rejectedPeers());
         return fields;
+    }
+
+    /// Returns the reason for each connected peer that has failed the handshake.
+    private Map<HostName, String> rejectedPeers() {
+        var reasons = new LinkedHashMap<HostName, String>();
+        for (var link : hostLoop.peerLinks()) {
+            if (transport.isConnected(link.peer().name)) {
+                link.rejection().ifPresent(reason -> reasons.put(link.peer().name, reason));
+            }
+        }
+        return reasons;
     }
 }

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// A server's main loop: delivers packets, runs actions, journals the changes, and sends the
@@ -149,6 +150,7 @@ public final class HostLoop implements Transport.Listener, Closeable {
         var _ = setup.code().codeDigest(); // Cached now, so that no handshake waits for it.
         var host = new DurableHost(setup);
         journal.replay(host.journalReplayer());
+        host.reportRecovery(options.reports());
         return new HostLoop(setup, host, options, journal, transport, counters);
     }
 
@@ -446,6 +448,12 @@ public final class HostLoop implements Transport.Listener, Closeable {
         return failures;
     }
 
+    /// Returns why the state could not be stored or recovered, if that is known.
+    Optional<String> storageProblem() {
+        return journal.problem()
+                .or(() -> host.snapshotProblem.map("snapshots fail, because "::concat));
+    }
+
     long incarnation() {
         return journal.incarnation();
     }
@@ -465,6 +473,9 @@ public final class HostLoop implements Transport.Listener, Closeable {
             if (fatalError == null) {
                 journalWriter.flush();
                 journal.snapshot(Snapshots.capture(host, options.reports()));
+                if (host.isUnchangedSinceUpgrade()) {
+                    journal.allowUndo();
+                }
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.ironwright.runtime;
 
 import dev.ironwright.runtime.internal.host.TickRange;
 import dev.ironwright.runtime.internal.io.LargeStack;
+import dev.ironwright.runtime.internal.machine.MachineFormat;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
 import dev.ironwright.runtime.internal.schema.StoredSchema;
@@ -81,6 +82,7 @@ public record HostSetup(
                 .filter(year -> year != TickRange.DEFAULT.year())
                 .ifPresent(
                         year -> identityProperties.put(IdentityKeys.CLOCK_EPOCH, year.toString()));
+        MachineFormat.of(code.getClass()).addTo(identityProperties);
         identityProperties.put("format", STORAGE_FORMAT_VERSION);
         identityProperties.put("protocol", code.protocol());
         identityProperties.put("host", self.toString());

@@ -63,7 +63,7 @@ final class IdleElection implements AutoCloseable {
     }
 
     private void send() {
-        try (var client = Client.connect(code, configuration, 1)) {
+        try (var client = Client.connect(code, configuration, 1, true)) {
             var _ = client.ask(MachineBinding.NO_OP.getBytes(UTF_8), TIMEOUT);
         } catch (IOException | TimeoutException | IllegalStateException e) {
             log.accept("cannot start an election: " + e.getMessage());

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 
 /// Exposes leadership, membership and state rebuilding for a host whose model is `@Replicated`.
 public interface ReplicaView {
@@ -37,6 +38,27 @@ public interface ReplicaView {
     /// Returns the number of log entries that the host has applied, if its model reports that.
     default OptionalLong appliedIndex() {
         return OptionalLong.empty();
+    }
+
+    /// Returns the value that is equal on all replicas with the same [#appliedIndex], if the model
+    /// names one.
+    default Optional<?> appliedState() {
+        return Optional.empty();
+    }
+
+    /// Returns a value that changes with each executed request, even one that fails, but not with
+    /// the requests that only start elections.
+    /// For internal use; this member is not public API.
+    ///
+    /// @param startsElections tests the index of a client
+    default Optional<?> executedRequests(IntPredicate startsElections) {
+        return Optional.empty();
+    }
+
+    /// Returns the requests that the host has voted for, and not executed.
+    /// For internal use; this member is not public API.
+    default List<String> votedRequests() {
+        return List.of();
     }
 
     /// Returns whether the host is idle and would replace a lost leader at the next request.

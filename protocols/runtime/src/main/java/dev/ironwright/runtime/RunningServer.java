@@ -40,6 +40,7 @@ public final class RunningServer implements AutoCloseable {
     private final TcpTransport transport;
     private final HostLoop hostLoop;
     private final Counters counters;
+    private final boolean hasDataDirectory;
     private final ServerStatus status;
     private final Optional<StepLog> stepLog;
     private final Optional<StatusPage> statusPage;
@@ -55,6 +56,7 @@ public final class RunningServer implements AutoCloseable {
         transport = resources.transport;
         counters = resources.counters;
         this.hostLoop = hostLoop;
+        hasDataDirectory = configuration.data().isPresent();
         hostLoop.startTimers(configuration.timers());
         status =
                 new ServerStatus(
@@ -273,6 +275,10 @@ public final class RunningServer implements AutoCloseable {
         try {
             transport.stop();
             hostLoop.close();
+            var problem = hostLoop.durableHost().snapshotProblem;
+            if (problem.isPresent() && hasDataDirectory && !fatalErrorFuture.isDone()) {
+                throw new IOException(problem.get());
+            }
         } finally {
             transport.close();
             stepLog.ifPresent(StepLog::close);

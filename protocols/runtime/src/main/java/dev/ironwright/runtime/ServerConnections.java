@@ -12,6 +12,7 @@ import dev.ironwright.runtime.internal.net.Tls;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.MessageSignatures;
 import dev.ironwright.runtime.internal.schema.Schema;
+import dev.ironwright.runtime.internal.session.ClientIndexes;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -65,7 +66,8 @@ public final class ServerConnections implements Executor, AutoCloseable {
             ClusterConfiguration configuration,
             int sessionCount,
             Endpoint endpoint,
-            Optional<HostCode> code) {
+            Optional<HostCode> code,
+            boolean startsElections) {
         this.code = code;
         this.configuration = configuration;
         this.endpoint = endpoint;
@@ -73,7 +75,7 @@ public final class ServerConnections implements Executor, AutoCloseable {
         var firstClientName =
                 new HostName(
                         ConnectionRegistry.CLIENT_ROLE,
-                        random.nextInt(Integer.MAX_VALUE - sessionCount));
+                        ClientIndexes.random(sessionCount, startsElections));
         var schema = code.map(it -> ExportedSchema.of(it.getClass()).current()).orElse(Schema.NONE);
         greeting =
                 new Greeting(
@@ -90,28 +92,33 @@ public final class ServerConnections implements Executor, AutoCloseable {
     /// @throws IOException if the TLS certificates cannot be loaded
     public static ServerConnections of(ClusterConfiguration configuration, int sessionCount)
             throws IOException {
-        return of(configuration, sessionCount, Optional.empty());
+        return of(configuration, sessionCount, Optional.empty(), false);
     }
 
     /// Creates an instance that tells the servers what the messages of the code mean.
     static ServerConnections of(
-            ClusterConfiguration configuration, int sessionCount, Optional<HostCode> code)
+            ClusterConfiguration configuration,
+            int sessionCount,
+            Optional<HostCode> code,
+            boolean startsElections)
             throws IOException {
         var endpoint = new Endpoint(ConnectionRegistry.CLIENT_ROLE, Tls.of(configuration));
-        return new ServerConnections(configuration, sessionCount, endpoint, code);
+        return new ServerConnections(configuration, sessionCount, endpoint, code, startsElections);
     }
 
     /// Creates connections for another client, which share this thread and are closed with
     /// these.
     public ServerConnections beside(int sessionCount) {
         return new ServerConnections(
-                configuration, sessionCount, endpoint.newEndpointOnSameThread(), code);
+                configuration, sessionCount, endpoint.newEndpointOnSameThread(), code, false);
     }
 
     /// Returns connections with new session names, on the same thread and closed with these.
     ServerConnections withNewSessionNames() {
+        boolean startsElections = ClientIndexes.startsElections(session(0).index());
         var newConnections =
-                new ServerConnections(configuration, greeting.sessionCount(), endpoint, code);
+                new ServerConnections(
+                        configuration, greeting.sessionCount(), endpoint, code, startsElections);
         newConnections.errorsByServer.putAll(errorsByServer);
         return newConnections;
     }

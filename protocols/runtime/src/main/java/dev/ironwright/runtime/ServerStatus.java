@@ -55,6 +55,7 @@ final class ServerStatus {
         status.put("address", "%s:%d".formatted(address.getHostString(), address.getPort()));
         status.put("upSeconds", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
         status.putAll(healthMonitor.statusFields());
+        status.put("comparesStates", StateSamples.appliedState(hostLoop.host()).isPresent());
         storeMonitor.addTo(status);
         hostLoop.clock().addTo(status, hostLoop.time());
         var queuedBytesByPeer = new LinkedHashMap<HostName, Long>();

@@ -27,7 +27,8 @@ class AdminServiceTest {
                 "a healthy cluster",
                 () -> {
                     try (var admin = AdminClient.connect(configuration, TIMEOUT)) {
-                        return new ClusterStatus(configuration, admin).isHealthy();
+                        return new ClusterStatus(configuration, admin, StateComparison.of(admin))
+                                .isHealthy();
                     } catch (IOException | InterruptedException e) {
                         throw new AssertionError(e);
                     }

@@ -24,6 +24,10 @@ public final class Replacement {
         return replica.executor().opsComplete();
     }
 
+    static Object appliedState(Replica replica) {
+        return replica.executor().app();
+    }
+
     /// A replica suspects its leader only while a request is waiting.
     static boolean defersElection(Replica replica) {
         return replica.election().requestsReceivedThisEpoch().isEmpty()

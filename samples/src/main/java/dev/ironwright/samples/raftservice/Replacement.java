@@ -20,6 +20,10 @@ public final class Replacement {
         return server.store().applied();
     }
 
+    static Object appliedState(Server server) {
+        return server.store();
+    }
+
     static Set<HostId> members(Server server) {
         return server.log().configuration().members();
     }

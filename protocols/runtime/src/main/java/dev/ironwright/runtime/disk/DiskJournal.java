@@ -3,12 +3,14 @@ package dev.ironwright.runtime.disk;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -41,6 +43,7 @@ public final class DiskJournal implements Journal {
     private final Disk disk;
     private final Map<String, String> expectedProperties;
     private final DirectoryIdentity identity;
+    private final PreviousVersion previousVersion;
     private final long snapshotThresholdBytes;
     private final Executor backgroundExecutor;
     private ByteBuffer writeBuffer = ByteBuffer.allocateDirect(1 << 16);
@@ -66,6 +69,7 @@ public final class DiskJournal implements Journal {
         this.expectedProperties = expectedProperties;
         this.disk = disk;
         this.identity = identity;
+        previousVersion = new PreviousVersion(disk, identity.incarnation());
         this.snapshotThresholdBytes = snapshotThresholdBytes;
         this.backgroundExecutor = backgroundExecutor;
     }
@@ -181,13 +185,39 @@ public final class DiskJournal implements Journal {
     @Override
     public void replay(Replay replay) throws IOException {
         boolean forceRecovery = disk.names().contains(FORCE_RECOVERY_FILE);
-        replay.begin(identity.properties(), expectedProperties, forceRecovery);
+        boolean isUndone = previousVersion.undoIfRequested(identity, replay::isOwnCode);
+        var stored =
+                (isUndone ? DirectoryIdentity.read(disk, expectedProperties) : identity)
+                        .properties();
+        if (isUndone) {
+            replay.onUpgradeUndone();
+        }
+        boolean changesCode = !replay.isOwnCode(stored);
+        var previous =
+                changesCode
+                        ? previousVersion.read().filter(it -> replay.isOwnCode(it.properties()))
+                        : Optional.<Migration>empty();
+        previous.ifPresent(replay::beforeLastUpgrade);
         var recovery = new JournalRecovery(disk, incarnation(), replay);
-        recovery.run();
+        Optional<Migration> migration;
+        try {
+            replay.begin(stored, expectedProperties, forceRecovery);
+            recovery.run();
+            migration = replay.finish();
+        } catch (IOException e) {
+            if (previous.isEmpty()) {
+                throw e;
+            }
+            var reason = String.valueOf(e.getMessage()).replaceFirst("\\.?$", ". ");
+            throw new IOException(reason + previousVersion.undoAdvice(), e);
+        }
         nextFrameNumber = recovery.nextFrameNumber();
         journalBytes = recovery.journalBytesRead();
         lastSnapshotBytes = recovery.snapshotBytes();
-        var migration = replay.finish();
+        previousVersion.clearUnchanged();
+        if (changesCode) {
+            previousVersion.keep(stored, recovery.wholeState());
+        }
         journalOutput =
                 createJournalFile(
                         disk,
@@ -354,6 +384,25 @@ public final class DiskJournal implements Journal {
         } catch (CompletionException e) {
             throw new IOException("cannot write a snapshot in " + disk.place(), e.getCause());
         }
+    }
+
+    @Override
+    public void allowUndo() throws IOException {
+        awaitSnapshot();
+        previousVersion.markUnchanged();
+    }
+
+    @Override
+    public Optional<String> problem() {
+        try {
+            if (disk.names().contains(DirectoryIdentity.FILE_NAME)) {
+                return Optional.empty();
+            }
+        } catch (IOException | UncheckedIOException _) {
+            // Reported below.
+        }
+        return Optional.of(
+                "the data directory %s is missing or unreadable".formatted(disk.place()));
     }
 
     /// Waits for pending writes and closes the files.

@@ -37,6 +37,17 @@ public interface Journal extends Closeable {
     ///   [java.util.concurrent.CancellationException] to keep the journal instead
     void snapshot(Supplier<byte[]> stateEncoder) throws IOException;
 
+    /// Records that the host has done nothing since its last upgrade, so that undoing the upgrade
+    /// loses nothing. Call it after the final snapshot.
+    /// For internal use; this member is not public API.
+    default void allowUndo() throws IOException {}
+
+    /// Returns why the journal could not be recovered after a restart, if that is known.
+    /// For internal use; this member is not public API.
+    default Optional<String> problem() {
+        return Optional.empty();
+    }
+
     /// Receives a journal's contents during recovery: at most one snapshot, then later records
     /// in order.
     interface Replay {
@@ -55,6 +66,21 @@ public interface Journal extends Closeable {
                         "the data directory was written with other code or parameters");
             }
         }
+
+        /// Returns whether this code wrote a directory with these properties, or behaves like the
+        /// code that did.
+        /// For internal use; this member is not public API.
+        default boolean isOwnCode(Map<String, String> properties) {
+            return true;
+        }
+
+        /// Receives what this code had stored before the last upgrade, when it returns to the directory.
+        /// For internal use; this member is not public API.
+        default void beforeLastUpgrade(Migration directory) {}
+
+        /// Reports that the directory has returned to its contents before the last upgrade.
+        /// For internal use; this member is not public API.
+        default void onUpgradeUndone() {}
 
         /// Ends the replay, and returns a migration if the properties have to change.
         default Optional<Migration> finish() throws IOException {

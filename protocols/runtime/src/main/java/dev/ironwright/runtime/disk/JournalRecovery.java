@@ -3,6 +3,7 @@ package dev.ironwright.runtime.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /// Recovers a data directory by reading the newest snapshot and the journal files after it.
 final class JournalRecovery {
@@ -18,6 +19,9 @@ final class JournalRecovery {
     private long journalBytesRead;
     private long snapshotBytes;
     private long lastCommittedFrame;
+
+    /// The snapshot, until a frame follows it.
+    private Optional<byte[]> wholeState = Optional.empty();
 
     JournalRecovery(Disk disk, long incarnation, Journal.Replay replay) {
         this.disk = disk;
@@ -63,6 +67,11 @@ final class JournalRecovery {
     /// Returns the snapshot's size in bytes, or 0 if there was none.
     long snapshotBytes() {
         return snapshotBytes;
+    }
+
+    /// Returns the snapshot if no frame follows it, as after a clean stop.
+    Optional<byte[]> wholeState() {
+        return wholeState;
     }
 
     /// Replays the stored data and truncates a torn final write.
@@ -121,6 +130,7 @@ final class JournalRecovery {
                 payload.get(state);
                 replay.snapshot(state);
                 snapshotBytes = state.length;
+                wholeState = Optional.of(state);
                 nextFrameNumber = frameNumber;
                 return;
             }
@@ -163,6 +173,7 @@ final class JournalRecovery {
             }
             offset += FrameFile.frameBytes(payload.limit());
             if (frameNumber == nextFrameNumber) {
+                wholeState = Optional.empty();
                 replay.changes(payload);
                 nextFrameNumber++;
             }

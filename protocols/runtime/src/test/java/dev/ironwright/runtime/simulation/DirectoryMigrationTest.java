@@ -1,6 +1,7 @@
 package dev.ironwright.runtime.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,6 +41,11 @@ class DirectoryMigrationTest {
                 Map<String, String> stored, Map<String, String> expected, boolean forced) {
             assertEquals(Set.of(KEY), stored.keySet());
             storedVersion = stored.get(KEY);
+        }
+
+        @Override
+        public boolean isOwnCode(Map<String, String> properties) {
+            return version.equals(properties.get(KEY));
         }
 
         @Override
@@ -107,6 +113,38 @@ class DirectoryMigrationTest {
                 start(disk, "2").close();
                 assertTrue(new String(disk.read("identity"), UTF_8).contains(KEY + " = 2"));
             }
+        }
+        assertTrue(operations > 15, "only " + operations + " operations were interrupted");
+    }
+
+    @Test
+    void undoSurvivesACrashAtEveryOperation() throws IOException {
+        var random = Seeds.random(2);
+        var upgraded = firstVersion(false);
+        try (var journal = start(upgraded, "2")) {
+            journal.allowUndo();
+        }
+        upgraded.create("undo-upgrade").close();
+        upgraded.forceNames();
+        int operations = 0;
+        for (boolean hasCrashed = true; hasCrashed; operations++) {
+            var disk = upgraded.copy();
+            disk.crashAfterOperations(operations);
+            try {
+                start(disk, "1").close();
+                hasCrashed = false;
+            } catch (SimulatedCrash _) {
+                // The next start completes the undo.
+            }
+            disk = disk.copyAfterCrash(random);
+            var replay = new Upgrade("1");
+            DiskJournal.open(disk, Map.of(KEY, "1"), random, Long.MAX_VALUE, Runnable::run)
+                    .replay(replay);
+            assertEquals(
+                    "1",
+                    replay.storedVersion,
+                    "the first version was never given the second's data");
+            assertFalse(disk.names().contains("undo-upgrade"));
         }
         assertTrue(operations > 15, "only " + operations + " operations were interrupted");
     }

@@ -77,7 +77,7 @@ enum ServerDifference {
     RECONFIGURATION(Effect.TRUSTED, "Tuning"),
 
     /// Operators may discard data, restore a backup, or upgrade the code.
-    STORED_DATA(Effect.TRUSTED, "Added CompatibleCode"),
+    STORED_DATA(Effect.TRUSTED, "Added CompatibleCode RemovedComponents"),
 
     /// Operators may rebuild a server.
     REPLACEMENT(Effect.TRUSTED, "Replicated"),

@@ -101,6 +101,29 @@ final class ReplicaViewText {
                 }
             """;
 
+    private static final String APPLIED_STATE_METHOD_TEMPLATE =
+            """
+
+                @Override
+                public Optional<?> appliedState() {
+                    return Optional.of(@Rules@.appliedState(value()));
+                }
+            """;
+
+    private static final String LIBRARY_METHODS_TEMPLATE =
+            """
+
+                @Override
+                public Optional<?> executedRequests(java.util.function.IntPredicate startsElections) {
+                    return @Library@.executedRequests(value(), startsElections);
+                }
+
+                @Override
+                public List<String> votedRequests() {
+                    return @Library@.votedRequests(value());
+                }
+            """;
+
     private ReplicaViewText() {}
 
     /// Forwards the optional health methods. A helper that only shares a name is ignored.
@@ -114,11 +137,22 @@ final class ReplicaViewText {
                         switch (method.getReturnType() + " " + method.getName()) {
                             case "long appliedIndex", "int appliedIndex" ->
                                     APPLIED_INDEX_METHOD_TEMPLATE;
+                            case "class java.lang.Object appliedState" ->
+                                    APPLIED_STATE_METHOD_TEMPLATE;
                             case "boolean defersElection" -> DEFERS_ELECTION_METHOD_TEMPLATE;
                             default -> "";
                         })
                 .sorted()
                 .collect(Collectors.joining());
+    }
+
+    /// Forwards the methods that check upgrades, which copies of earlier releases of IronRSL lack.
+    private static String libraryMethodsCode(Class<?> library, HostAdapterFile adapterFile) {
+        var names = Arrays.stream(library.getDeclaredMethods()).map(Method::getName).toList();
+        return names.containsAll(List.of("executedRequests", "votedRequests"))
+                ? LIBRARY_METHODS_TEMPLATE.replace(
+                        "@Library@", adapterFile.layout().shortName(library))
+                : "";
     }
 
     /// Returns the method that recognizes `add INDEX` and `remove INDEX`, if the model's requests
@@ -204,7 +238,9 @@ final class ReplicaViewText {
                                         : "")
                         .replace(
                                 "@health@",
-                                healthMethodsCode(replicationRulesClass, role.state().type()))
+                                healthMethodsCode(replicationRulesClass, role.state().type())
+                                        + libraryMethodsCode(
+                                                replicatedAnnotation.library(), adapterFile))
                         .replace("@local@", isLeaderTakesLocal(replicationRulesClass) ? ", at" : "")
                         .replace("@runtime@", "dev.ironwright.runtime.")
                         .replace("@Rules@", adapterFile.layout().shortName(replicationRulesClass))

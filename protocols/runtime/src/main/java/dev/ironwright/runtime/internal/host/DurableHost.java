@@ -11,9 +11,11 @@ import dev.ironwright.runtime.internal.io.ByteWriter;
 import dev.ironwright.runtime.internal.session.RequestFailure;
 import dev.ironwright.runtime.internal.session.SessionEnvelope;
 import dev.ironwright.runtime.internal.session.SessionHost;
+import dev.ironwright.runtime.internal.status.ServerLog;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -54,8 +56,18 @@ public final class DurableHost {
     /// The checksum of the last journal frame that recovery replayed, or -1.
     public long lastReplayedChecksum = -1;
 
-    /// See [UpgradeCheck#BASELINE_DIGEST_KEY]; empty if the code has never changed.
-    public String upgradeBaseline = "";
+    public UpgradeBaseline upgradeBaseline = UpgradeBaseline.NONE;
+
+    /// The host's [progress][UpgradeBaseline#progressOf] when its code last changed, if that is known.
+    String progressAtUpgrade = "";
+
+    /// Whether the operator disabled the checks of this start.
+    boolean wasForced;
+
+    boolean wasUpgradeUndone;
+
+    /// Why the state could not be saved at the last attempt. Any thread may set it.
+    public volatile Optional<String> snapshotProblem = Optional.empty();
 
     /// See `StoredSchema.CLIENTS_KEY`; empty without a data directory or a schema.
     public Optional<String> assumedClients = Optional.empty();
@@ -359,6 +371,33 @@ public final class DurableHost {
     /// Captures a snapshot, which the supplier may encode later on another thread.
     public Supplier<byte[]> captureSnapshot() {
         return HostSnapshot.capture(this);
+    }
+
+    /// Reports what the operator has made this start do.
+    public void reportRecovery(Consumer<String> reports) {
+        if (wasUpgradeUndone) {
+            ServerLog.info(reports, "returned to its data from before the last upgrade");
+        }
+        if (wasForced) {
+            reports.accept(
+                    "this start was forced with force-recovery, so the code and the data were not"
+                        + " checked. Run status to compare this server's state with its peers'.");
+        }
+    }
+
+    /// Returns whether undoing the last upgrade would lose nothing.
+    public boolean isUnchangedSinceUpgrade() throws IOException {
+        return !progressAtUpgrade.isEmpty()
+                && progressAtUpgrade.equals(UpgradeBaseline.progressOf(host));
+    }
+
+    /// Drops the packets that wait to be sent or delivered, as a network may.
+    void dropWaitingPackets() {
+        assert setup.code().toleratesLoss();
+        allPeers.forEach(peer -> peer.outbox.removeBefore(peer.outbox.endSequence()));
+        while (deferredPackets.size() > 0) {
+            deferredPackets.remove(deferredPackets.size() - 1);
+        }
     }
 
     /// Admits only this incarnation of a peer, and discards the packets from and to its

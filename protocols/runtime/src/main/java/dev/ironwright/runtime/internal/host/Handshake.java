@@ -31,7 +31,10 @@ public final class Handshake {
 
     private long peerReportedIncarnation;
     private boolean isComplete;
-    private boolean rejectionReported;
+
+    /// Why the peer was rejected on this connection.
+    private Optional<String> rejection = Optional.empty();
+
     private long nextHelloAtMillis = Long.MAX_VALUE;
 
     /// The peer's known progress when this connection opened.
@@ -51,7 +54,7 @@ public final class Handshake {
         connectionId = ThreadLocalRandom.current().nextInt() | 1;
         peerConnectionId = 0;
         isComplete = false;
-        rejectionReported = false;
+        rejection = Optional.empty();
         nextHelloAtMillis = host.timeMillis;
         ackedSequenceAtOpen = peer.lastAckedSequence;
         receivedSequenceAtOpen = peer.lastReceivedSequence;
@@ -59,6 +62,10 @@ public final class Handshake {
 
     boolean isComplete() {
         return isComplete;
+    }
+
+    Optional<String> rejection() {
+        return isComplete ? Optional.empty() : rejection;
     }
 
     /// Returns true if a frame belongs to this connection. A stale ID triggers a new hello,
@@ -143,10 +150,12 @@ public final class Handshake {
                     "this server's data directory belongs to another cluster than the majority's."
                             + " Start it with its own directory, or replace the member.");
         }
+        boolean hasSameRole = peer.name.role().equals(host.selfPeer().name.role());
         var rejectionReason =
                 peer.isFromOtherCluster
                         ? Optional.of("its data directory belongs to another cluster.")
-                        : profile.findIncompatibility(hello.profile(), host.setup().code());
+                        : profile.findIncompatibility(
+                                hello.profile(), host.setup().code(), hasSameRole);
         rejectionReason.ifPresent(
                 reason -> reportRejection("%s is rejected: %s".formatted(peer.name, reason)));
         return rejectionReason.isEmpty();
@@ -224,8 +233,8 @@ public final class Handshake {
 
     /// Reports why the peer was rejected, at most once per connection.
     private void reportRejection(String rejectionMessage) {
-        if (!rejectionReported) {
-            rejectionReported = true;
+        if (rejection.isEmpty()) {
+            rejection = Optional.of(rejectionMessage);
             nextHelloAtMillis = host.timeMillis;
             options.reports().accept(rejectionMessage);
         }

@@ -4,6 +4,7 @@ import dev.ironwright.runtime.Host.Reception;
 import dev.ironwright.runtime.HostSetup;
 import dev.ironwright.runtime.disk.Journal;
 import dev.ironwright.runtime.internal.io.ByteReader;
+import dev.ironwright.runtime.internal.machine.MachineFormat;
 import dev.ironwright.runtime.internal.schema.StoredSchema;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// Recovers a host by loading its snapshot and replaying its journal. Recovery fails if the
 /// replay diverges from the recorded run.
@@ -22,6 +24,8 @@ final class JournalReplayer implements Journal.Replay {
     private UpgradeCheck upgrade;
     private StoredSchema.Reading reading = StoredSchema.Reading.UNCHANGED;
     private Optional<ScopedValue<Boolean>> legacyHashOrderFlag = Optional.empty();
+
+    private Optional<Journal.Migration> previous = Optional.empty();
 
     JournalReplayer(DurableHost durableHost, HostSetup setup) {
         this.durableHost = durableHost;
@@ -46,15 +50,48 @@ final class JournalReplayer implements Journal.Replay {
     }
 
     @Override
+    public boolean isOwnCode(Map<String, String> properties) {
+        return upgrade.isOwnCode(properties);
+    }
+
+    @Override
+    public void onUpgradeUndone() {
+        durableHost.wasUpgradeUndone = true;
+    }
+
+    @Override
+    public void beforeLastUpgrade(Journal.Migration directory) {
+        previous = Optional.of(directory);
+    }
+
+    @Override
     public Optional<Journal.Migration> finish() throws IOException {
-        var properties = upgrade.propertiesToStore(durableHost.host, reading);
+        var stored = upgrade.storedProperties();
+        var properties = upgrade.propertiesToStore(durableHost.host, reading, previous);
         durableHost.assumedClients = Optional.ofNullable(properties.get(StoredSchema.CLIENTS_KEY));
         durableHost.convertedTypes = reading.changes();
-        durableHost.upgradeBaseline = properties.getOrDefault(UpgradeCheck.BASELINE_DIGEST_KEY, "");
-        if (properties.equals(upgrade.storedProperties()) && !upgrade.isForced()) {
+        durableHost.upgradeBaseline = UpgradeBaseline.in(properties);
+        durableHost.progressAtUpgrade = properties.getOrDefault(UpgradeCheck.PROGRESS_KEY, "");
+        durableHost.wasForced = upgrade.isForced();
+        if (properties.equals(stored) && !upgrade.isForced()) {
             return Optional.empty();
         }
-        var snapshotBytes = Snapshots.captureVerified(durableHost).encode();
+        var format = MachineFormat.in(properties);
+        if (upgrade.hasCodeChanged() && !format.equals(MachineFormat.in(stored))) {
+            // A state transfer among them would be read without its migration.
+            durableHost.dropWaitingPackets();
+        }
+        byte[] snapshotBytes;
+        try {
+            snapshotBytes = Snapshots.captureVerified(durableHost).encode();
+        } catch (IOException e) {
+            var described = new TreeMap<>(stored);
+            format.addTo(described);
+            if (described.equals(properties) && !upgrade.isForced()) {
+                return Optional.empty(); // Storing the format can wait for a later start.
+            }
+            throw e;
+        }
         durableHost.host =
                 durableHost.setup().restore(ReplayDigests.encodeHostState(durableHost.host));
         return Optional.of(new Journal.Migration(properties, snapshotBytes));
@@ -63,7 +100,15 @@ final class JournalReplayer implements Journal.Replay {
     @Override
     public void snapshot(byte[] snapshotBytes) throws IOException {
         var converted = new SnapshotConversion(setup, reading).apply(snapshotBytes);
-        runWithStoredHashOrder(() -> HostSnapshot.restoreInto(converted, durableHost, setup));
+        MachineFormat.Reader restore =
+                () ->
+                        runWithStoredHashOrder(
+                                () -> HostSnapshot.restoreInto(converted, durableHost, setup));
+        if (upgrade.hasCodeChanged()) {
+            MachineFormat.in(upgrade.storedProperties()).whileReading(restore);
+        } else {
+            restore.read();
+        }
         durableHost.journalBuffer().reset(durableHost.timeMillis);
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
@@ -77,6 +78,7 @@ public final class MachineMonitor {
             isSampling = LargeStack.call(() -> areSamplesUnchanged() && resample(checksRoundTrip));
         } catch (IOException e) {
             isSampling = false;
+            host.snapshotProblem = Optional.of(String.valueOf(e.getMessage()));
             log.accept(
                     "Snapshots, backups and state transfers of this state will fail, because "
                             + e.getMessage());
@@ -126,6 +128,11 @@ public final class MachineMonitor {
     /// Returns the machines in the host's state.
     List<Machine> current() {
         return host.host.stateRecord().map(MachineFinder::findIn).orElse(List.of());
+    }
+
+    /// Returns whether later steps may change what the host's machines save.
+    public boolean mayChange() {
+        return mayChange(current());
     }
 
     /// Returns whether later steps may change what these machines save.

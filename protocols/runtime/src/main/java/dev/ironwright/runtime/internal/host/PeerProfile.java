@@ -30,9 +30,7 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
         fixedParameters.keySet().removeAll(hostCode.tuningParameters());
         fixedParameters.forEach(
                 (name, value) -> settings.put(IdentityKeys.PARAMETER_PREFIX + name, value));
-        if (!host.upgradeBaseline.isEmpty()) {
-            settings.put(UpgradeCheck.BASELINE_DIGEST_KEY, host.upgradeBaseline);
-        }
+        host.upgradeBaseline.addToSettings(settings);
         return new PeerProfile(
                 host.peers().stream()
                         .map(it -> it == host.selfPeer() ? incarnation : it.incarnation)
@@ -61,22 +59,22 @@ public record PeerProfile(List<Long> memberIncarnations, Map<String, String> set
     }
 
     /// Returns the reason why the other server is incompatible, if it is.
-    Optional<String> findIncompatibility(PeerProfile otherProfile, HostCode code) {
+    Optional<String> findIncompatibility(
+            PeerProfile otherProfile, HostCode code, boolean hasSameRole) {
         for (var setting : settings.entrySet()) {
-            var otherValue =
-                    otherProfile.settings.getOrDefault(setting.getKey(), setting.getValue());
-            if (!UpgradeCheck.isSameValue(code, setting.getKey(), otherValue, setting.getValue())) {
+            var key = setting.getKey();
+            var otherValue = otherProfile.settings.getOrDefault(key, setting.getValue());
+            if (!UpgradeBaseline.isKey(key)
+                    && !UpgradeCheck.isSameValue(code, key, otherValue, setting.getValue())) {
                 return Optional.of(
-                        setting.getKey().equals(UpgradeCheck.BASELINE_DIGEST_KEY)
-                                ? "it was upgraded at another state of the state machine. Return to"
-                                        + " the previous code and let all servers catch up before"
-                                        + " upgrading, or replace the member."
-                                : "its %s is %s, but this server's is %s. Use the same on all servers."
-                                        .formatted(
-                                                setting.getKey(), otherValue, setting.getValue()));
+                        "its %s is %s, but this server's is %s. Use the same on all servers."
+                                .formatted(key, otherValue, setting.getValue()));
             }
         }
-        return Optional.empty();
+        return UpgradeBaseline.isIn(otherProfile.settings)
+                ? UpgradeBaseline.in(settings)
+                        .findConflict(UpgradeBaseline.in(otherProfile.settings), hasSameRole)
+                : Optional.empty();
     }
 
     byte[] encode() {

@@ -11,6 +11,7 @@ import dev.ironwright.runtime.internal.io.Outbox;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /// Delivers messages to and from one peer in order and without duplicates, even across crashes.
@@ -111,6 +112,11 @@ public final class ReliablePeerLink {
 
     public boolean isHandshakeComplete() {
         return handshake.isComplete();
+    }
+
+    /// Returns why the peer was rejected on the last connection, if it was.
+    public Optional<String> rejection() {
+        return handshake.rejection();
     }
 
     /// Switches to a new incarnation of the peer. Frames of the old one are ignored from now on.

@@ -7,6 +7,7 @@ import dev.ironwright.runtime.internal.machine.Machine;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -30,7 +31,17 @@ public final class Snapshots {
     public static Captured captureVerified(DurableHost host) {
         var stateEncoder = host.captureSnapshot();
         var machines = host.machines.current();
-        Captured captured = () -> encodeAndVerify(stateEncoder, host.setup(), machines);
+        Captured captured =
+                () -> {
+                    try {
+                        var encodedState = encodeAndVerify(stateEncoder, host.setup(), machines);
+                        host.snapshotProblem = Optional.empty();
+                        return encodedState;
+                    } catch (IOException e) {
+                        host.snapshotProblem = Optional.of(String.valueOf(e.getMessage()));
+                        throw e;
+                    }
+                };
         if (!host.machines.mayChange(machines)) {
             return captured;
         }

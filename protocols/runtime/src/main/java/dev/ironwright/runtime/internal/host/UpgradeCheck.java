@@ -3,7 +3,8 @@ package dev.ironwright.runtime.internal.host;
 import dev.ironwright.runtime.Host;
 import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostSetup;
-import dev.ironwright.runtime.internal.io.TextDigest;
+import dev.ironwright.runtime.disk.Journal;
+import dev.ironwright.runtime.internal.machine.MachineFormat;
 import dev.ironwright.runtime.internal.machine.MachineLoader;
 import dev.ironwright.runtime.internal.schema.ExportedSchema;
 import dev.ironwright.runtime.internal.schema.IdentityKeys;
@@ -27,11 +28,8 @@ public record UpgradeCheck(
         Map<String, String> currentProperties,
         boolean isForced) {
 
-    /// The digest of the replicated state machine when the code last changed.
-    public static final String BASELINE_DIGEST_KEY = "upgrade state";
-
-    private static final String PREVIOUS_CODE_DIGEST_KEY = "upgrade previous code";
-    private static final String PREVIOUS_BASELINE_KEY = "upgrade previous state";
+    /// See [DurableHost#progressAtUpgrade].
+    static final String PROGRESS_KEY = "upgrade progress";
 
     /// Rejects changes that are unsafe even after a clean shutdown.
     public void rejectUnsafeChanges() throws IOException {
@@ -114,9 +112,13 @@ public record UpgradeCheck(
 
     /// Returns whether the code that wrote the data directory may behave differently from this
     /// code. Returns false if the directory stores no code digest, as in early releases.
-    private boolean hasCodeChanged() {
-        var storedDigest = storedProperties.get(IdentityKeys.CODE_DIGEST);
-        return storedDigest != null && !behavesLike(storedDigest);
+    boolean hasCodeChanged() {
+        return !isOwnCode(storedProperties);
+    }
+
+    boolean isOwnCode(Map<String, String> properties) {
+        var digest = properties.get(IdentityKeys.CODE_DIGEST);
+        return digest == null || behavesLike(digest);
     }
 
     /// Returns whether this code has the given digest or is declared compatible with it.
@@ -131,7 +133,9 @@ public record UpgradeCheck(
 
     /// Rejects replaying a journal through code that may behave differently from its writer.
     void checkReplayAllowed(StoredSchema.Reading reading) throws IOException {
-        if (!reading.canReplay()) {
+        var format = MachineFormat.in(currentProperties);
+        boolean needsMigration = format.version() != MachineFormat.in(storedProperties).version();
+        if (!reading.canReplay() || needsMigration) {
             throw new IOException(
                     "the code has changed, and so have its types, so it cannot replay the journal. Start %s with the previous code, stop it with SIGTERM, then upgrade."
                             .formatted(setup.self()));
@@ -155,9 +159,12 @@ public record UpgradeCheck(
         if (declaredDigest != null) {
             return "The model's @CompatibleCode applies only to digest " + declaredDigest + ".";
         }
+        var failingSnapshot =
+                "If its snapshot fails, see \"Correcting a state machine\" in the manual.";
         return isService()
-                ? ""
-                : "If both versions behave identically, declare that with @CompatibleCode instead.";
+                ? failingSnapshot
+                : "If both versions behave identically, declare that with @CompatibleCode instead. "
+                        + failingSnapshot;
     }
 
     private boolean isService() {
@@ -211,33 +218,54 @@ public record UpgradeCheck(
     }
 
     /// Returns the properties to store for the recovered host.
-    Map<String, String> propertiesToStore(Host host, StoredSchema.Reading reading) {
+    ///
+    /// @param previous the directory before its last upgrade, if this code wrote it
+    /// @throws IOException if the host might execute an acknowledged request again with this code
+    Map<String, String> propertiesToStore(
+            Host host, StoredSchema.Reading reading, Optional<Journal.Migration> previous)
+            throws IOException {
         var newProperties = new TreeMap<>(currentProperties);
         newProperties.replace(StoredSchema.CLIENTS_KEY, reading.clients());
-        if (isForced) {
-            return newProperties;
-        }
-        if (!hasCodeChanged()) {
+        int count = UpgradeBaseline.in(storedProperties).count();
+        if (hasCodeChanged()) {
+            var baseline =
+                    isForced
+                            ? UpgradeBaseline.forced(count + 1)
+                            : baselineAfterChange(host, count + 1, previous);
+            baseline.addTo(newProperties);
+            newProperties.put(PROGRESS_KEY, UpgradeBaseline.progressOf(host));
+        } else if (isForced) {
+            UpgradeBaseline.forced(count).addTo(newProperties);
+        } else {
             // Compatible code keeps the baseline, so a lagging replica can still catch up.
             var kept = new TreeMap<>(storedProperties);
             kept.keySet().removeIf(StoredSchema::describesType);
             kept.forEach(newProperties::putIfAbsent);
-            return newProperties;
-        }
-        var stateDigest = host.stateMachine().map(TextDigest::of).orElse("");
-        var baselineDigest = storedProperties.getOrDefault(BASELINE_DIGEST_KEY, "");
-        if (stateDigest.equals(baselineDigest)
-                && behavesLike(storedProperties.getOrDefault(PREVIOUS_CODE_DIGEST_KEY, ""))) {
-            // The upgrade is rolled back before it has changed the state.
-            newProperties.put(
-                    BASELINE_DIGEST_KEY, storedProperties.getOrDefault(PREVIOUS_BASELINE_KEY, ""));
-        } else {
-            newProperties.put(BASELINE_DIGEST_KEY, stateDigest);
-            newProperties.put(
-                    PREVIOUS_CODE_DIGEST_KEY,
-                    storedProperties.getOrDefault(IdentityKeys.CODE_DIGEST, ""));
-            newProperties.put(PREVIOUS_BASELINE_KEY, baselineDigest);
         }
         return newProperties;
+    }
+
+    private UpgradeBaseline baselineAfterChange(
+            Host host, int count, Optional<Journal.Migration> previous) throws IOException {
+        if (UpgradeBaseline.hasUnexecutedVote(host)) {
+            throw new IOException(
+                    "the code has changed, but %s has voted for requests that it has not executed, and another server may have acknowledged them. The data is unchanged. If a majority serves with this code, replace %1$s. Otherwise start all servers with the previous code, send a request, and upgrade once status shows no lag."
+                            .formatted(setup.self()));
+        }
+        var baseline = UpgradeBaseline.of(host, count);
+        if (previous.isEmpty()) {
+            return baseline;
+        }
+        var earlier = new DurableHost(setup);
+        earlier.journalReplayer().snapshot(previous.get().state());
+        var before = UpgradeBaseline.of(earlier.host, count);
+        // After a rollback that finds the state as it was, the other code has left no trace.
+        boolean isAsBefore = baseline.hasSameState(before);
+        if (!isAsBefore && baseline.hasSamePosition(before)) {
+            throw new IOException(
+                    "the last upgrade has converted the state, and this code would read other"
+                            + " values than it stored. The data is unchanged.");
+        }
+        return isAsBefore ? UpgradeBaseline.in(previous.get().properties()) : baseline;
     }
 }
