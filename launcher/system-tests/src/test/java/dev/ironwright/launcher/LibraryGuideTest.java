@@ -241,7 +241,13 @@ class LibraryGuideTest {
         var migration =
                 Pattern.compile("(?s)public String migrate.*?\n}").matcher(Files.readString(GUIDE));
         assertTrue(migration.find());
-        build(it -> it.replace("balances", "accounts").replace("@Override", migration.group()));
+        build(it ->
+                it.replace("balances", "accounts")
+                        .replace("@Override", migration.group())
+                        .replace(
+                                "public record Bank",
+                                "@dev.ironwright.runtime.service.StateVersion(2) public record"
+                                        + " Bank"));
         assertEquals("4", startReplicas().getLast().type("ann 1"));
     }
 

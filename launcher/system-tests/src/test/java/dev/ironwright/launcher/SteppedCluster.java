@@ -1,5 +1,7 @@
 package dev.ironwright.launcher;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Suppliers;
@@ -11,6 +13,7 @@ import dev.ironwright.runtime.HostCode;
 import dev.ironwright.runtime.HostLoop;
 import dev.ironwright.runtime.HostName;
 import dev.ironwright.runtime.HostSetup;
+import dev.ironwright.runtime.HostStoppedException;
 import dev.ironwright.runtime.LoopOptions;
 import dev.ironwright.runtime.Transport;
 import dev.ironwright.runtime.disk.DiskJournal;
@@ -20,9 +23,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -36,10 +42,10 @@ final class SteppedCluster implements AutoCloseable {
     private final Map<HostName, HostLoop> loops = new LinkedHashMap<>();
     private final Map<HostName, DiskJournal> journals = new HashMap<>();
     private final ArrayDeque<Host.Sent> replies = new ArrayDeque<>();
-    private final HostName client;
+    private HostName client;
     private final Path data;
     private final List<HostName> servers;
-    private final Supplier<ClientSession> session;
+    private Supplier<ClientSession> session;
 
     /// The system time of all servers.
     long now = 1_800_000_000_000L;
@@ -49,6 +55,12 @@ final class SteppedCluster implements AutoCloseable {
 
     /// The queue limit of the servers that start later.
     long bytesPerPeer = LoopOptions.defaults(_ -> {}).bytesPerPeer();
+
+    /// Whether a server that finds its directory outdated stops without failing the test.
+    boolean toleratesOldCopies;
+
+    /// The servers that receive nothing.
+    final Set<Integer> deafServers = new HashSet<>();
 
     SteppedCluster(Path data, HostCode code, int size) {
         this(data, code, size, 7);
@@ -67,9 +79,16 @@ final class SteppedCluster implements AutoCloseable {
 
     SteppedCluster(Path data, HostCode code, List<HostName> servers, int clientNumber) {
         this.data = data;
-        client = new HostName("client", clientNumber);
         this.servers = servers;
+        client = new HostName("client", clientNumber);
         session = Suppliers.memoize(() -> code.session(client, servers, code.parameters()));
+    }
+
+    /// Abandons the client's request, and continues with a new client.
+    void switchClient(HostCode code, int clientNumber) {
+        client = new HostName("client", clientNumber);
+        session = Suppliers.ofInstance(code.session(client, servers, code.parameters()));
+        replies.clear();
     }
 
     private final class Direct implements Transport {
@@ -97,7 +116,7 @@ final class SteppedCluster implements AutoCloseable {
 
     private void deliver(HostName source, Host.Sent sent) {
         var loop = loops.get(sent.to());
-        if (loop != null) {
+        if (loop != null && !deafServers.contains(sent.to().index())) {
             loop.received(source, sent.message());
         }
     }
@@ -114,8 +133,22 @@ final class SteppedCluster implements AutoCloseable {
                 start(new HostSetup(code, name, servers, parameters));
             }
         }
+        connect();
+    }
+
+    /// Starts a server, which meets its peers at the next [#connect].
+    void startAlone(int index, HostCode code, Map<String, String> parameters) throws IOException {
+        start(new HostSetup(code, servers.get(index), servers, parameters));
+    }
+
+    void connect() {
         loops.values().forEach(loop -> servers.forEach(loop::connected));
         run(20);
+    }
+
+    /// Returns the host of a server, if it is running.
+    Optional<Host> host(int index) {
+        return Optional.ofNullable(loops.get(servers.get(index))).map(HostLoop::host);
     }
 
     private void start(HostSetup setup) throws IOException {
@@ -148,7 +181,20 @@ final class SteppedCluster implements AutoCloseable {
     void run(int turns) {
         for (int i = 0; i < turns; i++) {
             now += 10;
-            loops.values().forEach(loop -> loop.turn(now));
+            for (var server : List.copyOf(loops.keySet())) {
+                turn(server);
+            }
+        }
+    }
+
+    private void turn(HostName server) {
+        try {
+            loops.get(server).turn(now);
+        } catch (HostStoppedException e) {
+            if (!toleratesOldCopies || !String.valueOf(e.getMessage()).contains("is older than")) {
+                throw e;
+            }
+            assertDoesNotThrow(() -> kill(server.index()));
         }
     }
 
@@ -165,14 +211,25 @@ final class SteppedCluster implements AutoCloseable {
         return awaitReply(request);
     }
 
+    /// Sends a request, and gives up after some turns.
+    Optional<String> tryAsk(String request, int turns) {
+        session.get().ask(request.getBytes(UTF_8)).forEach(sent -> deliver(client, sent));
+        return pollReply(turns);
+    }
+
     private String awaitReply(String request) {
-        for (int turn = 1; turn < 3000; turn++) {
+        return pollReply(3000)
+                .orElseThrow(() -> new AssertionError("no answer to " + request + ": " + reports));
+    }
+
+    private Optional<String> pollReply(int turns) {
+        for (int turn = 1; turn < turns; turn++) {
             run(1);
             while (!replies.isEmpty()) {
                 var reply = replies.remove();
                 var heard = session.get().hear(reply.to(), reply.message());
                 if (heard.answer().isPresent()) {
-                    return new String(heard.answer().get(), UTF_8);
+                    return Optional.of(new String(heard.answer().get(), UTF_8));
                 }
                 heard.next().forEach(sent -> deliver(client, sent));
             }
@@ -180,7 +237,7 @@ final class SteppedCluster implements AutoCloseable {
                 session.get().askAgain().forEach(sent -> deliver(client, sent));
             }
         }
-        throw new AssertionError("no answer to " + request + ": " + reports);
+        return Optional.empty();
     }
 
     /// Returns a field of the state of each running server.
@@ -216,6 +273,15 @@ final class SteppedCluster implements AutoCloseable {
     void stop() throws IOException {
         for (int i = 0; i < servers.size(); i++) {
             stop(i);
+        }
+    }
+
+    /// Ends one server without a snapshot.
+    void kill(int index) throws IOException {
+        loops.remove(servers.get(index));
+        var journal = journals.remove(servers.get(index));
+        if (journal != null) {
+            journal.close();
         }
     }
 
