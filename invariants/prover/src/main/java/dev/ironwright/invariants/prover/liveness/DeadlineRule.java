@@ -71,6 +71,27 @@ final class DeadlineRule {
                 () -> system.layout().hosts().contains(clock(state)));
     }
 
+    /// A claim ranges over the packets in flight, so losing or ignoring one would meet its deadline.
+    List<Obligation> ownPacketsStay() {
+        if (claim.arePacketsInFlight(state).equals(Terms.TRUE)) {
+            return List.of();
+        }
+        return Obligation.ofSteps(
+                queries,
+                "keeps the claim's packet in flight while `pending()` is true",
+                "exclude the loss of packets, or make each receipt do the work",
+                step -> dropsPendingPacket(step.after()));
+    }
+
+    private Term dropsPendingPacket(SymbolicState after) {
+        return Failures.and(
+                not(claim.arePacketsInFlight(after)),
+                () ->
+                        and(
+                                claim.isPending(state),
+                                claim.call(after, Deadline.class, "pending").condition()));
+    }
+
     List<Obligation> obligationsFor(HelpfulStep helpful) {
         var fairStep = helpful.fairStep();
         rejectUnrelatedReadings(fairStep);

@@ -32,7 +32,13 @@ final class TimelySteps {
     /// A transition, with the conditions that it satisfies.
     ///
     /// @param isExempt whether a [FairOnly] assumption lets it wait forever
-    record Move(Transition transition, List<Condition> conditions, boolean isExempt) {
+    /// @param isPossible false if an assumed constraint excludes its result. It still counts as
+    ///     enabled, so that no clock passes its limit
+    record Move(
+            Transition transition,
+            List<Condition> conditions,
+            boolean isExempt,
+            boolean isPossible) {
         boolean isTick() {
             return transition.step() instanceof Step.Tick;
         }
@@ -45,6 +51,7 @@ final class TimelySteps {
             GlobalState state, List<Move> moves, Map<Condition, Environment> enabledSince) {}
 
     private final StateSampler sampler;
+    private final AssumedStates assumed;
     private final List<Fairness> declarations;
     private final List<FairStep> fairSteps;
     private final Timely limits;
@@ -53,10 +60,12 @@ final class TimelySteps {
 
     TimelySteps(
             StateSampler sampler,
+            AssumedStates assumed,
             List<Fairness> declarations,
             List<FairStep> fairSteps,
             List<Claim> assumptions) {
         this.sampler = sampler;
+        this.assumed = assumed;
         this.declarations = declarations;
         this.fairSteps = Values.filter(fairSteps, it -> it.kind() != FairStep.Kind.CHANNEL);
         limits = Iterables.getOnlyElement(Iterables.filter(assumptions, Timely.class));
@@ -74,14 +83,17 @@ final class TimelySteps {
     }
 
     List<Move> allowedMoves(Position position) {
-        return Values.filter(position.moves, it -> blocking(position, it).isEmpty());
+        return Values.filter(
+                position.moves, it -> it.isPossible && blocking(position, it).isEmpty());
     }
 
     /// Returns the moves for which some clock has to wait.
     List<Move> overdueMoves(Position position) {
         var overdue =
                 position.moves.stream().flatMap(it -> blocking(position, it).stream()).toList();
-        return Values.filter(position.moves, it -> !Collections.disjoint(it.conditions, overdue));
+        return Values.filter(
+                position.moves,
+                it -> it.isPossible && !Collections.disjoint(it.conditions, overdue));
     }
 
     private Position positionAt(GlobalState state, Map<Condition, Environment> waiting) {
@@ -116,7 +128,8 @@ final class TimelySteps {
         boolean isExempt =
                 step instanceof Step.Taken taken
                         && !CompiledCode.run("an assumption", () -> isFair(taken));
-        return new Move(transition, conditions, isExempt);
+        boolean isPossible = assumed.admit(transition.successor());
+        return new Move(transition, conditions, isExempt, isPossible);
     }
 
     private boolean isFair(Step.Taken step) {
