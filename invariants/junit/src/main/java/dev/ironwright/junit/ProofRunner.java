@@ -39,7 +39,8 @@ record ProofRunner(
                 new ProofAttempt(loadedModel, expectedVerdict.restrict(createRequest()))
                         .runAndReport(policy, new Control(), searchProgress(loadedModel.name()));
         var report = document.proofReport();
-        if (expectedVerdict.isMetBy(report.outcome())) {
+        var mismatch = expectedVerdict.findMismatch(report);
+        if (mismatch.isEmpty()) {
             System.err.println(loadedModel.name() + ": " + document.verdictSentence());
             if (document.restsOnFoundLemmas()) {
                 System.err.println("To skip the search, run ironwright prove with --save-lemmas.");
@@ -51,7 +52,7 @@ record ProofRunner(
         // The verdict comes first, because test reports often show only one line.
         var lines = new ArrayList<String>();
         lines.add(document.verdictSentence().toString());
-        lines.add(expectedVerdict.describeMismatch(report.outcome()));
+        lines.add(mismatch.get());
         lines.add("");
         var fullReport = document.fullReport();
         lines.addAll(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.junit.dial.Dial;
 import dev.ironwright.junit.lamps.Lamps;
+import dev.ironwright.junit.stuck.Stuck;
 import dev.ironwright.junit.turnstile.Turnstile;
 
 import org.junit.jupiter.api.Tag;
@@ -58,6 +59,16 @@ class ProtocolProofTest {
                 assertThrows(
                         AssertionFailedError.class, ProtocolProof.of(Lamps.class).liveness()::run);
         assertTrue(failure.getMessage().startsWith("Not live: LightsUp"), failure::getMessage);
+    }
+
+    @Tag("integration")
+    @Test
+    void vacuousProofFails() {
+        ProtocolProof.of(Stuck.class).run();
+        var failure =
+                assertThrows(
+                        AssertionFailedError.class, ProtocolProof.of(Stuck.class).liveness()::run);
+        assertTrue(failure.getMessage().contains("but Finishes is vacuous"), failure::getMessage);
     }
 
     @Tag("integration")

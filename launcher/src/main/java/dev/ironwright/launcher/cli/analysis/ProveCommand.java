@@ -8,6 +8,7 @@ import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.options.CommandLineBuilder;
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
 import dev.ironwright.invariants.report.text.LineWrapper;
@@ -162,7 +163,7 @@ public final class ProveCommand implements Command {
         }
         console.out().flush();
         savingNote.ifPresent(console::printErr);
-        var exitCode = exitCode(document.proofReport().outcome(), expectedVerdict, console);
+        var exitCode = exitCode(document.proofReport(), expectedVerdict, console);
         if (pageFile.isPresent() && exitCode != ExitCode.INTERRUPTED) {
             pageFile.get().write(model, request, document, console);
         }
@@ -287,9 +288,9 @@ public final class ProveCommand implements Command {
     }
 
     private static ExitCode exitCode(
-            ProofOutcome outcome, Optional<ExpectedProofVerdict> expectedVerdict, Console console) {
+            ProofReport report, Optional<ExpectedProofVerdict> expectedVerdict, Console console) {
         var exitCode =
-                switch (outcome) {
+                switch (report.outcome()) {
                     case ProofOutcome.Proved _ -> ExitCode.OK;
                     case ProofOutcome.Conditional _, ProofOutcome.UnprovedContract _ ->
                             ExitCode.LIMIT;
@@ -309,10 +310,11 @@ public final class ProveCommand implements Command {
                 || exitCode == ExitCode.SYSTEM) {
             return exitCode;
         }
-        if (expectedVerdict.get().isMetBy(outcome)) {
+        var mismatch = expectedVerdict.get().findMismatch(report);
+        if (mismatch.isEmpty()) {
             return ExitCode.OK;
         }
-        console.printErr(LineWrapper.wrap(expectedVerdict.get().describeMismatch(outcome), "  "));
+        console.printErr(LineWrapper.wrap(mismatch.get(), "  "));
         return ExitCode.UNEXPECTED;
     }
 }

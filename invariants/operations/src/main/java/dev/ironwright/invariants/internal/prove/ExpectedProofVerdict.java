@@ -2,7 +2,9 @@ package dev.ironwright.invariants.internal.prove;
 
 import dev.ironwright.invariants.options.OptionException;
 import dev.ironwright.invariants.prover.ProofOutcome;
+import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
+import dev.ironwright.invariants.report.TextFormat;
 
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +52,23 @@ public record ExpectedProofVerdict(String verdictLabel, Optional<String> failing
     public boolean allowsLemmaSearch() {
         return verdictLabel.equals("proved")
                 || verdictLabel.equals(ProofOutcome.Proved.CONDITIONAL_LABEL);
+    }
+
+    /// Returns the sentence that says why a report does not meet this expectation, if it does not.
+    /// A vacuous proof meets none.
+    public Optional<String> findMismatch(ProofReport report) {
+        if (!isMetBy(report.outcome())) {
+            return Optional.of(describeMismatch(report.outcome()));
+        }
+        var vacuous = ProofCaveats.vacuouslyProved(report);
+        return vacuous.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Expected the verdict %s, but %s %s vacuous. Correct the claim, its assumptions or the default bounds."
+                                .formatted(
+                                        verdictLabel,
+                                        TextFormat.joinWithAnd(vacuous),
+                                        vacuous.size() == 1 ? "is" : "are"));
     }
 
     /// A proof without tested contracts also meets the expectation that allows them.

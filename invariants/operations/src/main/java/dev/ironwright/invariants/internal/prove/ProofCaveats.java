@@ -49,6 +49,19 @@ public record ProofCaveats(
         return Values.concat(unexercisedClaims, vacuousLiveness);
     }
 
+    /// Returns the requested claims that a proof is known to cover only vacuously. A claim that merely
+    /// lacks a witness, or that an incomplete check never reached, is not among them.
+    public static List<String> vacuouslyProved(ProofReport report) {
+        var caveats = of(report);
+        var liveness =
+                report.findings().livenessProofs().stream()
+                        .filter(it -> !it.isLemma() && it.isVacuous())
+                        .map(LivenessResult.Proved::claim)
+                        .toList();
+        return Values.concat(
+                caveats.isCheckComplete ? caveats.unexercisedClaims : List.of(), liveness);
+    }
+
     /// Omits mere lemmas, which often state that a combination of packets does not exist.
     private static List<String> unexercisedClaimsOf(ProofReport report, Report check) {
         var candidates =

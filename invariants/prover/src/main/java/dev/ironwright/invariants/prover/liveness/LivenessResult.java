@@ -51,8 +51,11 @@ public sealed interface LivenessResult {
 
         /// Returns true if the claim has assumptions, and no execution may satisfy them and trigger it.
         public boolean hasVacuousAssumptions() {
-            return !assumptions().isEmpty()
-                    && caveats.stream().anyMatch(it -> it.startsWith("Vacuous:"));
+            return !assumptions().isEmpty() && isVacuous();
+        }
+
+        public boolean isVacuous() {
+            return caveats.stream().anyMatch(it -> it.startsWith("Vacuous:"));
         }
 
         public Proved withCaveat(String caveat) {

@@ -1,0 +1,2 @@
+/// A model with a vacuous liveness claim.
+package dev.ironwright.junit.stuck;
