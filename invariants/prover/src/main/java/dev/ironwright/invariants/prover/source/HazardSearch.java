@@ -90,7 +90,7 @@ final class HazardSearch {
     /// Only opaque code can store null, but any code can pass it an ordered collection.
     OpaqueHazards findIn(List<Tree> opaqueCode) {
         return new OpaqueHazards(
-                linesOf(opaqueCode, it -> leaksNull(it) || storesLookup(it) || expectsNull(it)),
+                linesOf(opaqueCode, it -> leaksNull(it) || leaksLookup(it) || expectsNull(it)),
                 linesOf(flow.allTrees(), it -> createsOrder(it) && hidesOrder(it)));
     }
 
@@ -109,10 +109,11 @@ final class HazardSearch {
                                         || isOpaqueResult(it));
     }
 
-    /// Returns true for a call such as `Map.get` whose result is stored without any check.
-    private boolean storesLookup(Tree tree) {
+    /// Returns true for a call such as `Map.get` whose result is stored or returned without any check.
+    private boolean leaksLookup(Tree tree) {
         return calls(RETURNS_NULL, tree)
-                && untestedCopiesOf(tree).stream().anyMatch(this::isStoredInRecord)
+                && untestedCopiesOf(tree).stream()
+                        .anyMatch(it -> isStoredInRecord(it) || isOpaqueResult(it))
                 && SourceIndex.subtreesOf(flow.methodAround(tree)).stream()
                         .noneMatch(it -> calls(CHECKS_PRESENCE, it));
     }

@@ -36,6 +36,7 @@ public final class CompilerChecks implements TaskListener {
         var classPath = Trees.instance(task).getPath(event.getTypeElement());
         if (classPath != null) {
             new CopyArgumentCheck(task).scan(classPath);
+            new ConstantOverflowCheck(task).scan(classPath, null);
             new UnrelatedTypeCheck(task).scan(classPath, null);
         }
     }
