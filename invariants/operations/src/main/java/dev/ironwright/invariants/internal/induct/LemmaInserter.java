@@ -8,11 +8,13 @@ import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.generator.internal.tokens.Tokens;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.protocols.loader.internal.source.TypeBody;
 
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +25,7 @@ import java.util.stream.Collectors;
 public record LemmaInserter(Span protocolSpan) {
 
     public static final String INTERFACE_NAME = "InferredLemmas";
-    private static final Pattern INTERFACE_OPENING =
-            Pattern.compile(
-                    "(?m)^(\\h*)[@\\w. ]*\\binterface\\s+" + INTERFACE_NAME + "\\s*\\{(\\h*\\R)?");
+    private static final Pattern LINE_BREAK = Pattern.compile("\r\n|\r|\n");
     private static final List<Class<?>> API_TYPES =
             List.of(Invariant.class, At.class, Packet.class, Packets.class, HostId.class);
 
@@ -41,10 +41,8 @@ public record LemmaInserter(Span protocolSpan) {
                 "\\bimport\\s+%s\\.(\\*|%s)\\s*;"
                         .formatted(Pattern.quote(type.getPackageName()), type.getSimpleName());
         var text = protocolSpan.file().text();
-        var declaration =
-                "(?m)^[^/*\n]*\\b(record|class|interface|enum)\\s+" + type.getSimpleName() + "\\b";
-        return Pattern.compile(importRegex).matcher(text).find()
-                && !Pattern.compile(declaration).matcher(text).find();
+        return Pattern.compile(importRegex).matcher(Tokens.withoutComments(text)).find()
+                && !declaresType(text, type.getSimpleName());
     }
 
     /// Compiles a copy of the model that also has the lemmas.
@@ -89,28 +87,34 @@ public record LemmaInserter(Span protocolSpan) {
         if (lemmas.isEmpty()) {
             return protocolSpan.file();
         }
-        var text = protocolSpan.file().text();
-        var existing =
-                INTERFACE_OPENING
-                        .matcher(text)
-                        .results()
-                        .filter(it -> isInProtocol(it.end()))
-                        .findFirst();
+        var existing = TypeBody.at(protocolSpan).nested(INTERFACE_NAME);
         if (existing.isEmpty()) {
             return sourceWithMembers(List.of(proofOnlyInterface(lemmas)));
         }
-        var opening = existing.get();
-        var records =
-                recordsSource(lemmas, opening.group(1).length() + 4)
-                        .replace("\n", text.contains("\r\n") ? "\r\n" : "\n");
-        return new SourceFile(
-                protocolSpan.file().name(),
-                new StringBuilder(text).insert(opening.end(), records).toString());
+        var text = protocolSpan.file().text();
+        int bodyStart = existing.get().openingBrace() + 1;
+        var restOfLine = Pattern.compile("\\h*\\R").matcher(text).region(bodyStart, text.length());
+        var line = linePrefixAt(bodyStart);
+        int indentation = line.length() - line.stripLeading().length();
+        return inserting(
+                recordsSource(lemmas, indentation + 4),
+                restOfLine.lookingAt() ? restOfLine.end() : bodyStart);
     }
 
-    private boolean isInProtocol(int offset) {
-        long line = protocolSpan.file().text().substring(0, offset).lines().count();
-        return protocolSpan.firstLine() <= line && line <= protocolSpan.lastLine();
+    private String linePrefixAt(int offset) {
+        var text = protocolSpan.file().text();
+        int lineEnd =
+                Math.max(text.lastIndexOf('\n', offset - 1), text.lastIndexOf('\r', offset - 1));
+        return text.substring(lineEnd + 1, offset);
+    }
+
+    private SourceFile inserting(String lines, int offset) {
+        var text = protocolSpan.file().text();
+        var lineBreak = LINE_BREAK.matcher(text);
+        var inserted = lines.replace("\n", lineBreak.find() ? lineBreak.group() : "\n");
+        return new SourceFile(
+                protocolSpan.file().name(),
+                new StringBuilder(text).insert(offset, inserted).toString());
     }
 
     /// Returns whether the source has the lemma, under any name.
@@ -140,7 +144,7 @@ public record LemmaInserter(Span protocolSpan) {
 
     private static boolean declaresType(String source, String name) {
         return Pattern.compile("\\b(record|class|interface|enum)\\s+" + Pattern.quote(name) + "\\b")
-                .matcher(source)
+                .matcher(Tokens.withoutComments(source))
                 .find();
     }
 
@@ -151,7 +155,9 @@ public record LemmaInserter(Span protocolSpan) {
     }
 
     private static String normalized(String source) {
-        return source.replaceAll("\\s", "").replace(Invariant.class.getPackageName() + ".", "");
+        return Tokens.withoutComments(source)
+                .replaceAll("\\s", "")
+                .replace(Invariant.class.getPackageName() + ".", "");
     }
 
     /// Returns the declaration of an interface that holds the lemmas.
@@ -174,32 +180,16 @@ public record LemmaInserter(Span protocolSpan) {
     }
 
     private SourceFile sourceWithMembers(List<String> members) {
-        var text = protocolSpan.file().text();
-        var lineBreaks = Pattern.compile("\r\n|\r|\n").matcher(text).results().toList();
-        int lastLineStart =
-                protocolSpan.lastLine() == 1
-                        ? 0
-                        : lineBreaks.get(protocolSpan.lastLine() - 2).end();
-        int lastLineEnd =
-                protocolSpan.lastLine() > lineBreaks.size()
-                        ? text.length()
-                        : lineBreaks.get(protocolSpan.lastLine() - 1).start();
-        var lastLine =
-                text.substring(lastLineStart, lastLineEnd)
-                        .replaceFirst("}\\s*(//.*|/\\*[^}]*)$", "}");
-        int closingBraceIndex = lastLine.lastIndexOf('}');
-        boolean braceOnOwnLine = lastLine.substring(0, closingBraceIndex).isBlank();
+        int closingBrace = TypeBody.at(protocolSpan).closingBrace();
+        var beforeBrace = linePrefixAt(closingBrace);
+        boolean braceOnOwnLine = beforeBrace.isBlank();
         var recordsSource = new StringBuilder(braceOnOwnLine ? "" : "\n");
         for (var member : members) {
-            var indented = member.indent(4 + (braceOnOwnLine ? closingBraceIndex : 0));
+            var indented = member.indent(4 + (braceOnOwnLine ? beforeBrace.length() : 0));
             recordsSource.append('\n').append(indented.replaceAll("(?m)^ +$", ""));
         }
-        var lineSeparator = lineBreaks.isEmpty() ? "\n" : lineBreaks.getFirst().group();
-        int insertionPoint = braceOnOwnLine ? lastLineStart : lastLineStart + closingBraceIndex;
-        return new SourceFile(
-                protocolSpan.file().name(),
-                text.substring(0, insertionPoint)
-                        + recordsSource.toString().replace("\n", lineSeparator)
-                        + text.substring(insertionPoint));
+        return inserting(
+                recordsSource.toString(),
+                braceOnOwnLine ? closingBrace - beforeBrace.length() : closingBrace);
     }
 }

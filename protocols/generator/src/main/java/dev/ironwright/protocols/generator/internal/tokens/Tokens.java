@@ -5,6 +5,7 @@ import com.github.javaparser.GeneratedJavaParserTokenManager;
 import com.github.javaparser.JavaToken;
 import com.github.javaparser.SimpleCharStream;
 import com.github.javaparser.StringProvider;
+import com.github.javaparser.TokenMgrException;
 import com.github.javaparser.TokenTypes;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Splits Java text into tokens with JavaParser's lexer, so that the contents of comments and
 /// literals are never mistaken for code. The text may be any sequence of whole tokens.
@@ -94,6 +96,18 @@ public final class Tokens {
         var text = token.kind == GeneratedJavaParserConstants.GT ? ">" : token.image;
         var begin = tokens.isEmpty() ? 0 : tokens.getLast().end();
         tokens.add(new Token(TokenTypes.getCategory(token.kind), text, begin));
+    }
+
+    /// Replaces each comment by a space. Returns the code unchanged if it has a Unicode escape that
+    /// only javac accepts.
+    public static String withoutComments(String code) {
+        try {
+            return all(code).stream()
+                    .map(it -> it.category.isComment() ? " " : it.text)
+                    .collect(Collectors.joining());
+        } catch (TokenMgrException _) {
+            return code;
+        }
     }
 
     /// Returns the tokens other than comments and whitespace.
