@@ -6,8 +6,11 @@ import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.InvariantCandidates;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.validation.CounterexampleReader;
+import dev.ironwright.invariants.prover.validation.ProofAudit;
 import dev.ironwright.invariants.prover.validation.Samples;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.loader.Loaded;
+import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
@@ -155,6 +158,28 @@ record SafetyRun(
                 !translated.model().system().opaqueNames().isEmpty() && !translated.isDraft();
         return samples.firstError(testsClaims ? claims : List.of())
                 .map(error -> counterexamples.explain(error, claims));
+    }
+
+    /// Returns a failure if a step of the compiled model contradicts the finished proof.
+    ///
+    /// @param queryCount the work of the proof, to which that of the audit is proportional
+    Optional<ProofOutcome.Unsupported> audit(Loaded model, Samples samples, int queryCount) {
+        if (assumesLemmas() || translated.isDraft()) {
+            return Optional.empty();
+        }
+        var texts = Values.map(model.sources().files(), SourceFile::text);
+        var claims = Values.map(search.claims(), SymbolicClaim::type);
+        var audit =
+                new ProofAudit(claims, texts, translated.sizes(), samples.testOf(search.guesses()));
+        return audit.refute(queryCount)
+                .map(step ->
+                        new ProofOutcome.Unsupported(
+                                "a model whose compiled code contradicts its proof",
+                                model.name(),
+                                0,
+                                Optional.of(
+                                        "%s. Nothing is proved. Look for a null or an order in an opaque value, or for a false contract, and check the model with these bounds. Otherwise the prover has a fault; please report it."
+                                                .formatted(step))));
     }
 
     private boolean assumesLemmas() {

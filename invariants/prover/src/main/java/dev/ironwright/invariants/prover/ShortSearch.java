@@ -10,6 +10,7 @@ import dev.ironwright.invariants.estimate.UnboundedFieldDetector;
 import dev.ironwright.invariants.induction.budget.TimeBudget;
 import dev.ironwright.invariants.internal.random.RandomSearches;
 import dev.ironwright.invariants.prover.validation.ModelSizes;
+import dev.ironwright.invariants.prover.validation.SampledError;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
@@ -33,6 +34,22 @@ record ShortSearch(long maxStates, TimeBudget budget) {
 
     /// Smaller searches precede every proof, and are too short to gain from restarted walks.
     private static final long MAX_STATES_WITHOUT_RESTARTS = 10_000;
+
+    /// Returns the search that precedes every proof.
+    static ShortSearch brief(TimeBudget budget) {
+        return new ShortSearch(MAX_STATES_WITHOUT_RESTARTS, budget);
+    }
+
+    static Optional<ProofOutcome> violationIn(Report search) {
+        return Optional.of(search)
+                .filter(ShortSearch::isViolation)
+                .map(it -> new ProofOutcome.Violated(OpenObligation.refutedBy(it.verdict()), it));
+    }
+
+    static boolean isOverflow(Report search) {
+        return search.verdict() instanceof Verdict.Failed(var error, var _)
+                && SampledError.isOverflow(error.what());
+    }
 
     static boolean isViolation(Report search) {
         return search.verdict() instanceof Verdict.Violated

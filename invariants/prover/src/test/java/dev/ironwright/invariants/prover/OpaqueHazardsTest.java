@@ -95,7 +95,9 @@ class OpaqueHazardsTest {
                 TestModels.withMembers(
                         MODEL.replace("BODY", "return n == 77_777 ? owned(" + owner + ") : this;")
                                 .replace("return true", "return " + test)
-                                .replace("s.n >= 0", "s.room.isOwned()"),
+                                .replace("s.n >= 0", "s.room.isOwned()")
+                                // The audit would find a threshold that is a literal.
+                                .replace("n == 77_777", "n / 1000 == 77"),
                         "record Owned(Room room) implements Contract { public boolean holds() {"
                                 + " return room.isOwned(); } }");
 

@@ -4,11 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.Resources;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.loader.SourceFile;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -71,7 +76,7 @@ final class TestModels {
 
     static Loaded load(String source) {
         var className =
-                Pattern.compile("public class (\\w+)")
+                Pattern.compile("public (?:final )?class (\\w+)")
                         .matcher(source)
                         .results()
                         .findFirst()
@@ -99,5 +104,11 @@ final class TestModels {
 
     static void assertProved(ProofReport report) {
         assertEquals(new ProofOutcome.Proved(), report.outcome());
+    }
+
+    /// Returns a model of which an earlier release proved, or refuted, a claim wrongly.
+    static String unsound(String name) throws IOException {
+        return Resources.toString(
+                Resources.getResource(TestModels.class, "unsound/" + name + ".java.txt"), UTF_8);
     }
 }

@@ -1,0 +1,100 @@
+package dev.ironwright.invariants.prover;
+
+import static dev.ironwright.invariants.prover.TestModels.edited;
+import static dev.ironwright.invariants.prover.TestModels.unsound;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.invariants.prover.system.SymbolicClaim;
+import dev.ironwright.invariants.prover.validation.ModelSizes;
+import dev.ironwright.invariants.prover.validation.ProofAudit;
+import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.protocols.Values;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Audits false claims as if they had been proved, so the audit cannot rely on the prover's fixes.
+@Tag("integration")
+class ProofAuditTest {
+
+    /// The audit gets the least work, that of a proof without queries.
+    private static Optional<String> audit(String source) {
+        var model = TestModels.load(source).model();
+        var claims = Values.filter(model.claims(), SymbolicClaim::isSafetyClaim);
+        var sizes = new ModelSizes(model, List.of(), Map.of(), Set.of(), Optional.empty());
+        var audit = new ProofAudit(claims, List.of(source), sizes, (_, _) -> true);
+        return Translation.run(() -> {}, () -> audit.refute(0));
+    }
+
+    private static void assertRefuted(String step, String source) {
+        var finding = audit(source).orElse("nothing");
+        assertTrue(finding.contains(step), finding);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Monitored, Promote breaks NoSplitBrain",
+        "Acks, Ack breaks NeverAlone",
+        "HiddenNull, Count breaks Small",
+        "TwoKeys, Count breaks Small",
+        "Padding, Count breaks Small",
+        "Stamps, Read breaks AfterTheEpoch",
+        "Replies, RetryFirst breaks AtMostOnce"
+    })
+    void falseClaimIsRefuted(String model, String step) throws IOException {
+        assertRefuted(step, unsound(model));
+    }
+
+    /// The loader now rejects the constant, so the model states what javac makes of it.
+    @Test
+    void foldedOverflowIsRefuted() throws IOException {
+        var folded =
+                edited(unsound("Retention"), "30 * 24 * 60 * 60 * 1000", "(int) 2_592_000_000L");
+        assertRefuted("Append breaks NotBornExpired", folded);
+    }
+
+    @Test
+    void missedLookupInOptionalMapIsRefuted() throws IOException {
+        var mapped =
+                edited(
+                        unsound("Replies"),
+                        "self.cache.get(0) instanceof String reply",
+                        "java.util.Optional.of(0).map(self.cache::get).isPresent()");
+        assertRefuted("RetryFirst breaks AtMostOnce", mapped);
+    }
+
+    @Test
+    void trueClaimIsNotRefuted() throws IOException {
+        assertEquals(Optional.empty(), audit(edited(unsound("Retention"), "+ 30 *", "+ 30L *")));
+    }
+
+    /// The proof assumes a contract that is false only where its tests do not look.
+    @Test
+    void failedAuditIsNotProved() throws IOException {
+        var hidden =
+                edited(
+                                unsound("HiddenNull"),
+                                "return holder != null;",
+                                "return (holder.hashCode() ^ 1) != 99;")
+                        .replace(
+                                "new Lease(null)",
+                                "new Lease(String.valueOf((char) (time % 100 + 21)))");
+        var report = TestModels.prove(hidden, ProofRequest.DEFAULT.withCounterexampleSearch(false));
+
+        var failure = assertInstanceOf(ProofOutcome.Unsupported.class, report.outcome());
+        assertTrue(
+                failure.remedy().orElseThrow().contains("Count breaks Small"), failure::toString);
+        assertEquals(List.of(), report.provedClaims());
+    }
+}
