@@ -156,7 +156,7 @@ final class RandomClockSource {
         return fill(LIVENESS_MODEL.replace("$GOAL", rule.goal), seed);
     }
 
-    private static String fill(String template, long seed) {
+    static String fill(String template, long seed) {
         var random = new Random(new Random(seed).nextLong());
         var source = template;
         while (source.contains("«")) {

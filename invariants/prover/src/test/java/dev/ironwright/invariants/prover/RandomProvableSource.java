@@ -34,6 +34,9 @@ final class RandomProvableSource {
                             """
                             n.level
                             n.level + 1
+                            (int) (n.clock % 3)
+                            n.marks.getOrDefault(#K, #K)
+                            (n.marks.get(#K) instanceof Integer ? 1 : #K)
                             n.log.size()
                             n.vote.orElse(-1)
                             n.phase.ordinal()
@@ -62,6 +65,9 @@ final class RandomProvableSource {
                             !n.flag
                             n.vote.isEmpty()
                             n.log.isEmpty()
+                            (n.clock < 3_000_000_000L * #K + 1)
+                            !n.marks.containsKey(#K)
+                            (n.marks.get(#K) == null)
                             n.senders.isEmpty()
                             (n.senders.size() < 2)
                             (n.phase != Phase.DONE)
@@ -84,6 +90,9 @@ final class RandomProvableSource {
                             """
                             with(Node::flag, #B)
                             with(Node::level, #I)
+                            with(Node::clock, 3_000_000_000L * #K + #I)
+                            with(Node::marks, put(n.marks, #K, #I))
+                            with(Node::marks, remove(n.marks, #K))
                             with(Node::phase, #B ? Phase.BUSY : Phase.DONE)
                             with(Node::vote, Optional.of(#I))
                             with(Node::vote, n.vote.filter(value -> value > #K))
@@ -139,7 +148,7 @@ final class RandomProvableSource {
                 record Bounds(@Default("2") @Range(min = 1) int nodes, @Default("0") int key) {}
                 enum Phase { IDLE, BUSY, DONE }
                 record Node(int level, boolean flag, Phase phase, Optional<Integer> vote, List<Integer> log,
-                        Set<HostId> senders) implements Copyable<Node> {}
+                        Set<HostId> senders, long clock, Map<Integer, Integer> marks) implements Copyable<Node> {}
                 record Note(int value) implements Message {}
                 sealed interface Label {}
                 record Blank() implements Label {}
@@ -188,7 +197,7 @@ final class RandomProvableSource {
                 public Setup setup(Bounds bounds) {
                     return new Setup()
                         .hosts(Node.class, bounds.nodes(), at -> start(at, bounds,
-                            new Node(0, at.index() == #K, Phase.IDLE, Optional.empty(), List.of(), Set.of())))
+                            new Node(0, at.index() == #K, Phase.IDLE, Optional.empty(), List.of(), Set.of(), 0, Map.of())))
                         .over(Network.$NETWORK)
                         .faults(new Faults()$FAULTS);
                 }
