@@ -25,9 +25,10 @@ public record Bounds(
         return crashes > 0;
     }
 
-    /// How many replicas may have failed at a time; a quorum has one more.
+    /// The size of a quorum, less one. Of 2f + 1 replicas, f may fail at a time. With an even
+    /// number, a quorum is still a majority, and so one failure fewer is tolerated.
     int f() {
-        return (replicas - 1) / 2;
+        return replicas / 2;
     }
 
     /// The primary of this view: the replicas take turns.
