@@ -5,6 +5,7 @@ import static dev.ironwright.invariants.report.TextFormat.formatCount;
 import dev.ironwright.explorer.Edge;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkReport;
+import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.Undecided;
 import dev.ironwright.invariants.liveness.StallReport;
@@ -25,9 +26,13 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Builds the report of a random simulation: the counterexample, if any, and the coverage.
 public record SimulationDocument(Instance instance, Sources sources, SimulationResult result) {
+    private static final int MAX_EXAMINED_STATES = 100;
+
     /// Creates the report of a simulation that did not look for stalls.
     public SimulationDocument(Instance instance, Sources sources, WalkReport walks) {
         this(instance, sources, new SimulationResult(walks, StallReport.NONE));
@@ -222,12 +227,32 @@ public record SimulationDocument(Instance instance, Sources sources, SimulationR
     private Sentence noViolationSentence() {
 
         var walkLengths = walkReport().lengths();
-
+        var pruning = walkLengths.steps() == 0 ? constraintsOnFirstSteps() : Set.<String>of();
+        if (!pruning.isEmpty()) {
+            return Sentence.caution(
+                    "No step was taken: ",
+                    "every first step is pruned by the constraint %s, so nothing beyond it was tested. Raise the bound that the constraint reads with --set, or relax the constraint."
+                            .formatted(String.join(" or ", pruning)));
+        }
         return Sentence.caution(
                 checkedClaimNames().isEmpty() ? "No claim was checked " : "No violation ",
                 describeWork(walkLengths)
                         + livenessNote()
                         + " This is not a proof: run a check to explore every state."
                         + new SearchBounds(instance).describeAllBounds());
+    }
+
+    /// Returns the constraints that prune some initial states or their successors.
+    private Set<String> constraintsOnFirstSteps() {
+        var claims = new StateClaims(instance);
+        var steps = new SuccessorGenerator(instance);
+        var names = new TreeSet<String>();
+        for (var state : steps.initialCandidates(_ -> true).limit(MAX_EXAMINED_STATES).toList()) {
+            names.addAll(claims.leavingOut(state));
+            if (claims.admits(state)) {
+                steps.successors(state).forEach(it -> names.addAll(claims.leavingOut(it.after())));
+            }
+        }
+        return names;
     }
 }
