@@ -1,12 +1,15 @@
 package dev.ironwright.samples.raftservice;
 
 import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.KeyValueTransaction;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.history.History;
 import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.history.Sequential;
 import dev.ironwright.samples.raftservice.RaftMessage.FromLeader;
 
 import java.util.Map;
+import java.util.Optional;
 
 /// Raft's safety properties, which also hold during membership changes.
 public interface Safety {
@@ -56,11 +59,32 @@ public interface Safety {
         }
     }
 
-    /// The client history is linearizable with respect to a key-value map.
+    /// The client history is linearizable with respect to a key-value map. A write that the quota
+    /// rejects must have no effect.
     record ActsAsOneMap(Observer observer) implements Linearizable {
         @Override
         public History history() {
-            return observer.history();
+            return new History(
+                    Values.map(observer.history().clients(), ActsAsOneMap::withoutRejectedWrites));
+        }
+
+        private static History.Client withoutRejectedWrites(History.Client client) {
+            return new History.Client(
+                    Values.map(client.done(), ActsAsOneMap::withoutEffectIfRejected),
+                    client.pending());
+        }
+
+        /// The map has no quota, so a rejected write counts as a read without a result.
+        private static History.Operation withoutEffectIfRejected(History.Operation operation) {
+            boolean isRejected =
+                    operation.result().orElseThrow() instanceof String result
+                            && result.startsWith(KeyValueTransaction.rejection("OOM"));
+            return isRejected
+                    ? new History.Operation(
+                            Command.of("get x"),
+                            Optional.of(History.Abandoned.ABANDONED),
+                            operation.before())
+                    : operation;
         }
 
         @Override
