@@ -134,6 +134,7 @@ class ServiceUpgradeTest {
             restart(cluster, CENTS);
             assertEquals("805", cluster.ask("5"));
             assertRejected("reads only versions up to 1", cluster, DOLLARS);
+            assertRejected("do not undo the upgrade on any server", cluster, DOLLARS);
             createInEachDirectory("undo-upgrade");
             assertRejected("could lose acknowledged writes", cluster, DOLLARS);
             createInEachDirectory("force-undo");
@@ -270,6 +271,20 @@ class ServiceUpgradeTest {
                     RunningServer.start(
                             TypedServices.codeOf(TAGGED), name, cluster.configuration, _ -> {}));
             awaitStatus(cluster, "replica0 reports that replica2 is rejected: its code is");
+            cluster.run("request", "1");
+            awaitStatus(cluster, "A serving majority rejects replica2.");
+            assertFalse(cluster.run("status").contains("majority rejects replica0"));
+        }
+    }
+
+    @Test
+    void stopNamesAMissingDirectory() throws Exception {
+        try (var cluster = operate(DOLLARS)) {
+            cluster.run("request", "1");
+            cluster.awaitHealthy();
+            Files.move(cluster.directory(1), folder.resolve("moved"));
+            var failure = assertThrows(IOException.class, () -> cluster.stop(1));
+            assertContains("the data directory is missing", failure.getMessage());
         }
     }
 

@@ -129,7 +129,10 @@ record ClusterBackups(HostCode hostCode, ClusterConfiguration configuration) {
                 throw new IllegalArgumentException(Rebuilding.remedy(hostSetup(server), server));
             }
             if (adminClient.statusByServer.containsKey(server)) {
-                throw new IllegalArgumentException(server + " is running. Stop it first.");
+                throw new IllegalArgumentException(
+                        server
+                                + " is running. If status shows that it is the faulty member, stop"
+                                + " it first.");
             }
         }
         requireEmptyDirectories(lostServers);

@@ -139,7 +139,7 @@ record ClusterStatus(
                 problem.isEmpty() ? "-" : problem);
     }
 
-    /// Returns a line for each rejected handshake.
+    /// Returns a line for each rejected handshake, and names the servers to repair.
     private List<String> rejections() {
         var lines = new ArrayList<String>();
         adminClient.statusByServer.forEach((server, status) ->
@@ -147,7 +147,22 @@ record ClusterStatus(
                         .values()
                         .forEach(reason ->
                                 lines.add(server + " reports that " + reason.getAsString())));
+        for (var server : configuration.servers()) {
+            if (isServing() && isRejectedByMajority(server)) {
+                lines.add(
+                        "A serving majority rejects %1$s. Stop %1$s. If its code and settings are right, move its data directory aside, and run: replace %1$s"
+                                .formatted(server));
+            }
+        }
         return lines;
+    }
+
+    private boolean isRejectedByMajority(HostName server) {
+        long rejectionCount =
+                adminClient.statusByServer.values().stream()
+                        .filter(status -> rejectedPeers(status).containsKey(server.toString()))
+                        .count();
+        return 2 * rejectionCount > configuration.servers().size();
     }
 
     /// Releases before 0.4.0 report none.

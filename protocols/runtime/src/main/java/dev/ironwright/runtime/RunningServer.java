@@ -14,6 +14,7 @@ import dev.ironwright.runtime.internal.status.ServerLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.NoSuchFileException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -274,17 +275,25 @@ public final class RunningServer implements AutoCloseable {
         redisListener.ifPresent(RedisListener::close);
         try {
             transport.stop();
-            hostLoop.close();
-            var problem = hostLoop.durableHost().snapshotProblem;
-            if (problem.isPresent() && hasDataDirectory && !fatalErrorFuture.isDone()) {
-                throw new IOException(problem.get());
-            }
+            closeHost();
         } finally {
             transport.close();
             stepLog.ifPresent(StepLog::close);
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    private void closeHost() throws IOException {
+        try {
+            hostLoop.close();
+        } catch (NoSuchFileException e) {
+            throw new IOException("the data directory is missing: " + e.getMessage(), e);
+        }
+        var problem = hostLoop.durableHost().snapshotProblem;
+        if (problem.isPresent() && hasDataDirectory && !fatalErrorFuture.isDone()) {
+            throw new IOException(problem.get());
         }
     }
 }

@@ -208,8 +208,10 @@ public final class DiskJournal implements Journal {
             if (previous.isEmpty()) {
                 throw e;
             }
-            var reason = String.valueOf(e.getMessage()).replaceFirst("\\.?$", ". ");
-            throw new IOException(reason + previousVersion.undoAdvice(), e);
+            throw new IOException(
+                    "this code ran before the last upgrade, and cannot use the current data. %s (Cause: %s)"
+                            .formatted(previousVersion.undoAdvice(), e.getMessage()),
+                    e);
         }
         nextFrameNumber = recovery.nextFrameNumber();
         journalBytes = recovery.journalBytesRead();

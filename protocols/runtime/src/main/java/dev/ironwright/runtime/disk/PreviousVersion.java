@@ -29,6 +29,8 @@ final class PreviousVersion {
 
     private static final String FORCE_UNDO_FILE = "force-undo";
 
+    private static final String ROLLING_BACK = "\"Rolling back\" in the manual's page Upgrading.";
+
     private final Disk disk;
     private final long incarnation;
 
@@ -82,9 +84,11 @@ final class PreviousVersion {
     /// Returns what the code that wrote the kept version can do if it rejects the current one.
     String undoAdvice() throws IOException {
         return disk.names().contains(UNCHANGED_FILE)
-                ? "This server has handled no request since its upgrade. To undo the upgrade, create the empty file %s in every server's data directory, and start this code again."
+                ? "This server has handled no request since, but a peer may have. Try this code on every server. If none has, create the empty file %s in every data directory, and start them again."
                         .formatted(UNDO_FILE)
-                : "This code ran before the last upgrade; see \"Rolling back\" in the manual.";
+                : "This server has handled requests since, or was not stopped cleanly, so do not"
+                        + " undo the upgrade on any server. Start the later code, or see "
+                        + ROLLING_BACK;
     }
 
     void markUnchanged() throws IOException {
@@ -116,13 +120,13 @@ final class PreviousVersion {
         }
         if (previous.isEmpty()) {
             throw new IOException(
-                    "the upgrade cannot be undone, because the directory keeps no snapshot of this code. Start the code from before the last upgrade, or delete %s."
+                    "the upgrade cannot be undone, because the directory keeps no snapshot of this code. Only the last upgrade can be undone. If this member was replaced or forced to start since, replace it after the others have undone the upgrade. Otherwise delete %s."
                             .formatted(request));
         }
         if (!isForced && !names.contains(UNCHANGED_FILE)) {
             throw new IOException(
-                    "undoing the upgrade could lose acknowledged writes, because the server has handled requests since, or was not stopped cleanly. The data is unchanged. Delete %s, and see \"Rolling back\" in the manual."
-                            .formatted(request));
+                    "undoing the upgrade could lose acknowledged writes, because the server has handled requests since, or was not stopped cleanly. The data is unchanged. Delete %s, and see %s"
+                            .formatted(request, ROLLING_BACK));
         }
         long frameNumber = nextFrameNumber();
         var journalName = JournalRecovery.dataFileName(JournalRecovery.JOURNAL_PREFIX, frameNumber);

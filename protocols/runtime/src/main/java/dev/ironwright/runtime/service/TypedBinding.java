@@ -99,9 +99,13 @@ final class TypedBinding<M extends TypedMachine<M, C, R>, C, R> implements Machi
                             : ValueReader.fromJson(initial.migrate(saved), stateType);
             return (M) Objects.requireNonNull(state, "the state is null");
         } catch (IllegalArgumentException e) {
+            var storedVersion = stored.map(it -> " " + it.version()).orElse("");
             throw new IllegalArgumentException(
-                    "%s. Undo that change, or increase @StateVersion and convert the stored state in %s.migrate(String, int). For another service, use an empty data folder"
-                            .formatted(e.getMessage(), initial.getClass().getSimpleName()),
+                    "%s. Undo that change, or convert the stored state in %s.migrate(String, int), which runs only if @StateVersion exceeds the stored version%s. For another service, use an empty data folder"
+                            .formatted(
+                                    e.getMessage(),
+                                    initial.getClass().getSimpleName(),
+                                    storedVersion),
                     e);
         }
     }

@@ -217,7 +217,8 @@ public final class Handshake {
         if (hello.lastReceivedSequence() < ackedSequenceAtOpen
                 || hello.lastSentSequence() < receivedSequenceAtOpen) {
             return rejectForDataLoss(
-                    "its data directory is an old copy. Start it with the newest one.");
+                    "its data directory is an old copy. Start it with the newest one. "
+                            + remedyFor(peer));
         }
         return true;
     }

@@ -142,7 +142,7 @@ public record UpgradeBaseline(String machine, String position, String index, int
                         + " manual.");
         }
         return Optional.of(
-                "it was upgraded at another state (%s; this server %s), so one of them would execute requests with the wrong code. If a majority serves, replace the other members. Otherwise see \"Rolling back\" in the manual."
+                "it was upgraded at another state (%s; this server %s), so one of them would execute requests with the wrong code. Replace any member that a serving majority rejects. Otherwise see \"Rolling back\" in the manual."
                         .formatted(peer.describe(), describe()));
     }
 

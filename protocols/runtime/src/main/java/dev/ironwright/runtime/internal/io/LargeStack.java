@@ -30,9 +30,14 @@ public final class LargeStack {
             }
             return task.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause
-                    ? cause
-                    : new IOException("the state cannot be saved or restored: " + e.getCause(), e);
+            var cause = e.getCause();
+            if (cause instanceof IOException failure) {
+                throw failure;
+            }
+            // The class of a rejection adds nothing to its message.
+            var reason =
+                    String.valueOf(cause).replaceFirst("^java.lang.IllegalArgumentException: ", "");
+            throw new IOException("the state cannot be saved or restored: " + reason, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while processing a snapshot", e);
