@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,6 +55,13 @@ class OpaqueHazardsTest {
                     null ~ return owned(Map.of(1, "b").get(n));
                     null ~ return owned(switch (n) { case 1 -> "b"; default -> null; });
                     null ~ var all = new HashSet<Integer>(); all.add(null); return having(all);
+                    null ~ String[] names = new String[2]; names[0] = "a"; return owned(names[n % 2]);
+                    null ~ var rooms = Arrays.copyOf(new Room[] {this}, 2); return rooms[n % 2];
+                    null ~ return owned(com.google.common.base.Strings.emptyToNull(owner));
+                    null ~ return owned(new HashMap<Integer, String>().computeIfPresent(n, (k, v) -> v));
+                    '' ~ return owned(owner.split(",")[0]);
+                    '' ~ return owned(List.of(owner).toArray(new String[0])[0]);
+                    '' ~ return owned(com.google.common.base.Strings.nullToEmpty(owner));
                     null ~ return Objects.isNull(owner()) ? owned("b") : this;
                     order ~ return having(new LinkedHashSet<>(guests));
                     order ~ var all = new LinkedHashSet<>(guests); all.add(n); return having(Collections.unmodifiableSet(all));
@@ -78,6 +86,22 @@ class OpaqueHazardsTest {
         doubts.forEach(it -> assertTrue(it.contains(finding + " (Hall.java:9)"), it));
     }
 
+    /// The translation decides this test without the call, so only the comparison meets the null.
+    @Test
+    void nullThatContradictsTheTranslationIsBlamedOnTheModel() {
+        var source =
+                TestModels.withMembers(
+                        TestModels.edited(MODEL, "BODY", "return this;"),
+                        """
+                        @Opaque static String find(int n) { return Map.of(1, "a").get(n); }
+                        record Found(State s) implements Invariant { public boolean holds() { return String.class.isInstance(find(s.n)); } }
+                        """);
+        var outcome = prove(source).outcome();
+
+        assertEquals("unsupported", outcome.label(), outcome::toString);
+        assertTrue(outcome.toString().contains("may contain null"), outcome::toString);
+    }
+
     /// The columns are the owner after many steps, the code of `isOwned`, and the verdict.
     @ParameterizedTest
     @CsvSource(
@@ -87,8 +111,8 @@ class OpaqueHazardsTest {
                     "b" ~ owner.equals(owner) ~ proved
                     null ~ owner.equals(owner) ~ proved-assuming-contracts
                     null ~ owner != null ~ proved-assuming-contracts
-                    (new String[1])[0] ~ owner instanceof String ~ proved-assuming-contracts
-                    (new String[1])[0] ~ Optional.ofNullable(owner).isPresent() ~ proved-assuming-contracts
+                    unreported() ~ owner instanceof String ~ proved-assuming-contracts
+                    unreported() ~ Optional.ofNullable(owner).isPresent() ~ proved-assuming-contracts
                     """)
     void contractIsNotProvedFromCodeThatMayMeetNull(String owner, String test, String verdict) {
         var source =
@@ -99,7 +123,8 @@ class OpaqueHazardsTest {
                                 // The audit would find a threshold that is a literal.
                                 .replace("n == 77_777", "n / 1000 == 77"),
                         "record Owned(Room room) implements Contract { public boolean holds() {"
-                                + " return room.isOwned(); } }");
+                                + " return room.isOwned(); } } static String unreported() {"
+                                + " String none = null; return none == null ? none : none; }");
 
         var outcome = prove(source).outcome();
 

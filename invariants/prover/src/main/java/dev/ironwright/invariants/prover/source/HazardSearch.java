@@ -1,9 +1,11 @@
 package dev.ironwright.invariants.prover.source;
 
+import com.sun.source.tree.ArrayAccessTree;
 import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.InstanceOfTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.Tree;
 
 import java.util.HashSet;
@@ -11,10 +13,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 
@@ -24,10 +29,12 @@ final class HazardSearch {
     private static final Pattern RETURNS_NULL =
             Pattern.compile(
                     """
-                    \\w*Map\\.(get|remove|put|putIfAbsent|(first|last)Entry)
+                    \\w*Map\\.(get|remove|put|putIfAbsent|replace|computeIfPresent|(first|last)Entry)
                     |\\w*(Set|Map|Queue|Deque|List)\\.(peek|poll|floor|ceiling|lower|higher)\\w*
                     """,
                     Pattern.COMMENTS);
+    private static final Pattern NULLABLE = Pattern.compile(".*\\.(Nullable|CheckForNull)");
+    private static final Pattern EXTENDS_ARRAY = Pattern.compile("Arrays\\.copyOf\\w*");
     private static final Pattern CHECKS_PRESENCE =
             Pattern.compile("\\w+\\.(containsKey|keySet|isEmpty)");
     private static final Pattern RETURNS_DEFAULT =
@@ -89,8 +96,12 @@ final class HazardSearch {
 
     /// Only opaque code can store null, but any code can pass it an ordered collection.
     OpaqueHazards findIn(List<Tree> opaqueCode) {
+        boolean hasEmptySlots = opaqueCode.stream().anyMatch(this::createsEmptySlots);
+        Predicate<Tree> leaksSlot = it -> hasEmptySlots && readsSlot(it) && escapes(it);
         return new OpaqueHazards(
-                linesOf(opaqueCode, it -> leaksNull(it) || leaksLookup(it) || expectsNull(it)),
+                linesOf(
+                        opaqueCode,
+                        leaksSlot.or(this::leaksNull).or(this::leaksLookup).or(this::expectsNull)),
                 linesOf(flow.allTrees(), it -> createsOrder(it) && hidesOrder(it)));
     }
 
@@ -111,11 +122,41 @@ final class HazardSearch {
 
     /// Returns true for a call such as `Map.get` whose result is stored or returned without any check.
     private boolean leaksLookup(Tree tree) {
-        return calls(RETURNS_NULL, tree)
-                && untestedCopiesOf(tree).stream()
-                        .anyMatch(it -> isStoredInRecord(it) || isOpaqueResult(it))
+        return (calls(RETURNS_NULL, tree) || callsNullableMethod(tree))
+                && escapes(tree)
                 && SourceIndex.subtreesOf(flow.methodAround(tree)).stream()
                         .noneMatch(it -> calls(CHECKS_PRESENCE, it));
+    }
+
+    private boolean escapes(Tree origin) {
+        return untestedCopiesOf(origin).stream()
+                .anyMatch(it -> isStoredInRecord(it) || isOpaqueResult(it));
+    }
+
+    /// Libraries such as Guava declare which of their methods return null.
+    private boolean callsNullableMethod(Tree tree) {
+        return !calls(RETURNS_DEFAULT, tree)
+                && !flow.libraryNameOf(tree).isEmpty()
+                && flow.usedBy(tree).orElseThrow() instanceof ExecutableElement method
+                && Stream.of(method, method.getReturnType())
+                        .flatMap(it -> it.getAnnotationMirrors().stream())
+                        .anyMatch(it ->
+                                NULLABLE.matcher(it.getAnnotationType().toString()).matches());
+    }
+
+    /// Returns true for a new array whose elements start as null.
+    private boolean createsEmptySlots(Tree tree) {
+        boolean isSized =
+                tree instanceof NewArrayTree array
+                        && array.getDimensions().stream()
+                                .anyMatch(it -> !it.toString().equals("0"));
+        return (isSized || calls(EXTENDS_ARRAY, tree))
+                && sources.typeOf(tree) instanceof ArrayType type
+                && !type.getComponentType().getKind().isPrimitive();
+    }
+
+    private boolean readsSlot(Tree tree) {
+        return tree instanceof ArrayAccessTree && !sources.typeOf(tree).getKind().isPrimitive();
     }
 
     /// Returns true for a part of an opaque value that is tested for null.

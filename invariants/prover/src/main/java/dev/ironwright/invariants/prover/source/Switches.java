@@ -123,7 +123,8 @@ record Switches(SourceIndex sources, Expressions expressions, Statements stateme
             if (cases.get(i).getExpressions().stream()
                     .anyMatch(label -> label.getKind() == Tree.Kind.NULL_LITERAL)) {
                 throw new UnsupportedConstructException(
-                        "case null", "Test for null before the switch.");
+                        "case null",
+                        "Test for null before the switch, or let opaque code return an Optional.");
             }
             if (cases.get(i).getLabels().stream()
                     .anyMatch(DefaultCaseLabelTree.class::isInstance)) {
