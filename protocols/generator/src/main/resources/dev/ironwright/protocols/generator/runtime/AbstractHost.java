@@ -414,7 +414,7 @@ public abstract class AbstractHost<M extends Message, S extends Record> implemen
         long seed = choice.seed();
         long quiet = quietUntil;
         return () -> {
-            var to = new ByteWriter();
+            var to = ByteWriter.ofSnapshot();
             to.int64(seed);
             to.int64(quiet);
             write(to, saved);

@@ -70,6 +70,17 @@ public final class ByteStrings {
         return bytes;
     }
 
+    /// Returns true if the encoding of a text is decoded as that text. Only surrogates can
+    /// change: an unpaired one may be lost, and escaped bytes may join to a character.
+    public static boolean decodesTo(byte[] encoded, String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (Character.isSurrogate(text.charAt(at))) {
+                return decode(encoded, 0, encoded.length).equals(text);
+            }
+        }
+        return true;
+    }
+
     private static byte[] encodeMultiByte(String text) {
         var bytes = new ByteArrayOutputStream(text.length());
         int from = 0;

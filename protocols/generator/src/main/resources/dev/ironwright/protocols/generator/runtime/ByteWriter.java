@@ -14,6 +14,23 @@ public final class ByteWriter {
     private byte[] bytes = new byte[128];
     private int size;
 
+    /// Whether text that would be decoded as other text is rejected.
+    private final boolean rejectsInvalidText;
+
+    /// Creates a writer for a message.
+    public ByteWriter() {
+        this(true);
+    }
+
+    private ByteWriter(boolean rejectsInvalidText) {
+        this.rejectsInvalidText = rejectsInvalidText;
+    }
+
+    /// Returns a writer for a state, which must not fail because its step was already taken.
+    public static ByteWriter ofSnapshot() {
+        return new ByteWriter(false);
+    }
+
     /// Encodes one value, such as a collection element.
     @FunctionalInterface
     public interface Element<T> {
@@ -123,6 +140,11 @@ public final class ByteWriter {
         if (bits >= 0x80) {
             size = start;
             var utf8 = ByteStrings.encode(value);
+            if (rejectsInvalidText && !ByteStrings.decodesTo(utf8, value)) {
+                throw new IllegalArgumentException(
+                        "a message has text with an unpaired surrogate, which would arrive"
+                                + " changed; split text only between code points");
+            }
             int32(utf8.length);
             raw(utf8);
         }
@@ -190,8 +212,8 @@ public final class ByteWriter {
         return values.size() > 1 && ValueOrder.hasOwnOrder(values) && !ValueOrder.isSorted(values);
     }
 
-    private static <T> byte[] encoded(T value, Element<? super T> element) {
-        var to = new ByteWriter();
+    private <T> byte[] encoded(T value, Element<? super T> element) {
+        var to = new ByteWriter(rejectsInvalidText);
         element.write(to, value);
         return to.bytes();
     }
