@@ -3,6 +3,8 @@ package dev.ironwright.protocols.generator.steps;
 import com.github.javaparser.ast.body.BodyDeclaration;
 import com.github.javaparser.ast.body.CompactConstructorDeclaration;
 import com.github.javaparser.ast.expr.AssignExpr;
+import com.github.javaparser.ast.expr.ConditionalExpr;
+import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.NameExpr;
 import com.github.javaparser.ast.stmt.ExpressionStmt;
@@ -15,6 +17,7 @@ import dev.ironwright.protocols.generator.source.Symbols;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /// The defensive copies made by a state record's constructor, which generated field assignments
@@ -79,11 +82,34 @@ public record Copies(Map<String, String> by) {
     /// Wraps an expression in the defensive copy that the constructor makes of the component.
     public String of(String componentName, String valueText) {
         var copyTypeName = this.by.get(componentName);
-        var isImmutable =
+        return copyTypeName == null ? valueText : copyTypeName + ".copyOf(" + valueText + ")";
+    }
+
+    /// Like the other overload, but omits the copy of a new immutable collection.
+    ///
+    /// @param valueText the translation of the value
+    String of(String componentName, String valueText, Expression value) {
+        // Released exports omit the copy only where the text has this form.
+        boolean looksImmutable =
                 IMMUTABLE_FACTORY_CALL.matcher(valueText).matches()
                         || valueText.endsWith(".toList()");
-        return copyTypeName == null || isImmutable
+        return looksImmutable && createsImmutableCollection(value)
                 ? valueText
-                : copyTypeName + ".copyOf(" + valueText + ")";
+                : of(componentName, valueText);
+    }
+
+    private static boolean createsImmutableCollection(Expression value) {
+        return switch (SyntaxPatterns.stripParentheses(value)) {
+            case ConditionalExpr it ->
+                    createsImmutableCollection(it.getThenExpr())
+                            && createsImmutableCollection(it.getElseExpr());
+            case MethodCallExpr call ->
+                    Symbols.of(call)
+                            .filter(method -> method.declaration().isEmpty())
+                            .filter(method ->
+                                    Set.of("of", "copyOf", "toList").contains(method.name()))
+                            .isPresent();
+            default -> false;
+        };
     }
 }

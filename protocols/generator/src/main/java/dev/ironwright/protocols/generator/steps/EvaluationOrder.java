@@ -1,16 +1,22 @@
 package dev.ironwright.protocols.generator.steps;
 
+import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.expr.AssignExpr;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.UnaryExpr;
+import com.github.javaparser.ast.stmt.Statement;
 import com.github.javaparser.ast.stmt.TryStmt;
 
 import dev.ironwright.protocols.generator.source.Nodes;
 import dev.ironwright.protocols.generator.source.Symbol;
 import dev.ironwright.protocols.generator.source.Symbols;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Detects results whose evaluation order matters. A rewritten result evaluates its parts in
 /// another order, and assigns some fields before it has evaluated all of them.
@@ -31,6 +37,52 @@ final class EvaluationOrder {
                         .isPresent()) {
             throw new UnconvertibleException("the result depends on the order of evaluation");
         }
+    }
+
+    /// Returns true if the code uses a local variable that its statement passes to a method of the
+    /// model which modifies it.
+    static boolean usesModifiedVariable(Node code) {
+        var statement = SyntaxPatterns.findAncestor(code, Statement.class);
+        var used = Symbols.in(code);
+        return statement.stream()
+                .flatMap(it -> it.findAll(MethodCallExpr.class).stream())
+                .flatMap(call -> modifiedArguments(call, new HashSet<>()))
+                .anyMatch(used::contains);
+    }
+
+    /// Returns the local variables that a call modifies, as its receiver or as arguments.
+    private static Stream<Symbol> modifiedArguments(
+            MethodCallExpr call, Set<Symbol> activeMethods) {
+        var method =
+                Symbols.method(call)
+                        .filter(_ ->
+                                call.getArguments().stream()
+                                        .anyMatch(EvaluationOrder::isMutableVariable))
+                        .filter(_ -> activeMethods.add(Symbols.of(call).orElseThrow()));
+        var operands = new ArrayList<Expression>();
+        if (method.isPresent()) {
+            var modified =
+                    method.get().findAll(MethodCallExpr.class).stream()
+                            .flatMap(it -> modifiedArguments(it, new HashSet<>(activeMethods)))
+                            .toList();
+            var parameters = method.get().getParameters();
+            for (int i = 0; i < Math.min(parameters.size(), call.getArguments().size()); i++) {
+                if (Symbols.of(parameters.get(i)).filter(modified::contains).isPresent()) {
+                    operands.add(call.getArgument(i));
+                }
+            }
+        } else if (isMutating(call)) {
+            call.getScope().ifPresent(operands::add);
+        }
+        return operands.stream()
+                .filter(EvaluationOrder::isMutableVariable)
+                .flatMap(it -> Symbols.of(it).stream());
+    }
+
+    private static boolean isMutableVariable(Expression operand) {
+        return Symbols.of(operand)
+                .filter(it -> it.isLocalVariable() && !it.holdsImmutableValue())
+                .isPresent();
     }
 
     private static boolean modifiesOuterVariable(Expression part, Expression result) {

@@ -19,10 +19,22 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Computes which host fields an expression reads. A use of a variable that holds a lambda
 /// counts as reading every field that the lambda reads.
 final class FieldReadAnalyzer {
+
+    private static final Pattern LAZY_TYPE =
+            Pattern.compile(
+                    "(?s)[\\w.]*(Stream|Iterator|Iterable|Comparator|Predicate|Function|Operator|Supplier)(<.*)?");
+
+    private static final Pattern TERMINAL_METHOD =
+            Pattern.compile(
+                    "to(List|Array)|collect|count|sum|min|max|reduce|find\\w+|\\w+Match|test|apply\\w*|get\\w*");
+
+    private static final Pattern STORING_METHOD = Pattern.compile("(add|put|offer|push|set)\\w*");
 
     private final MethodScope scope;
     private final HelperMethodRegistry helperMethods;
@@ -41,13 +53,56 @@ final class FieldReadAnalyzer {
         method.walk(
                 AssignExpr.class,
                 definition -> recordDeferredReads(definition.getTarget(), definition.getValue()));
+        method.walk(MethodCallExpr.class, this::recordStoredLambdas);
+    }
+
+    /// Treats `actions.add(() -> …)` like an assignment of the lambda to `actions`.
+    private void recordStoredLambdas(MethodCallExpr call) {
+        if (STORING_METHOD.matcher(call.getNameAsString()).matches()) {
+            for (var argument : call.getArguments()) {
+                if (argument instanceof LambdaExpr || argument instanceof MethodReferenceExpr) {
+                    call.getScope()
+                            .filter(NameExpr.class::isInstance)
+                            .ifPresent(it -> recordDeferredReads(it, argument));
+                }
+            }
+        }
+    }
+
+    /// Returns true for a call of a model's method that may return a lambda, or a stream with one.
+    private static boolean returnsLambda(MethodCallExpr call) {
+        return Symbols.method(call)
+                .filter(method -> LAZY_TYPE.matcher(method.getType().asString()).matches())
+                .filter(method ->
+                        Stream.concat(
+                                        Stream.of(method),
+                                        Symbols.reachableFrom(method).stream()
+                                                .filter(it -> !it.isType())
+                                                .flatMap(it -> it.declaration().stream()))
+                                .anyMatch(FieldReadAnalyzer::hasLambda))
+                .isPresent();
+    }
+
+    /// Returns true if the calls that follow this one end with an operation that runs its lambdas.
+    private static boolean isConsumedAtOnce(MethodCallExpr call) {
+        return call.getParentNode().orElseThrow() instanceof MethodCallExpr next
+                && next.getScope().filter(it -> Nodes.same(it, call)).isPresent()
+                && (TERMINAL_METHOD.matcher(next.getNameAsString()).matches()
+                        || isConsumedAtOnce(next));
+    }
+
+    private static boolean hasLambda(Node code) {
+        return code.findFirst(LambdaExpr.class).isPresent()
+                || code.findFirst(MethodReferenceExpr.class, it -> !WithCall.isAccessor(it))
+                        .isPresent();
     }
 
     private void recordDeferredReads(Node variable, Expression value) {
         var mayDeferReads =
-                value.findFirst(LambdaExpr.class).isPresent()
+                hasLambda(value)
                         || value.findFirst(
-                                        MethodReferenceExpr.class, it -> !WithCall.isAccessor(it))
+                                        MethodCallExpr.class,
+                                        it -> returnsLambda(it) && !isConsumedAtOnce(it))
                                 .isPresent()
                         || value.findFirst(
                                         NameExpr.class,

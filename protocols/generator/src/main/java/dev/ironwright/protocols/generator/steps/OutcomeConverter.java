@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Rewrites an action's returned outcome into field updates, sends and a `Step` result.
 final class OutcomeConverter implements ReturnRewriter.ReturnConverter {
@@ -86,10 +87,21 @@ final class OutcomeConverter implements ReturnRewriter.ReturnConverter {
         // Send first if the messages read fields that the step modifies.
         var mustSendFirst = fieldUpdates.modifiesAny(fieldsReadBySends);
         var lines = new ArrayList<String>();
-        lines.addAll(mustSendFirst ? sendStatements : fieldUpdates.lines());
-        lines.addAll(mustSendFirst ? fieldUpdates.lines() : sendStatements);
+        if (mustSendFirst && sharesModifiedVariable(move)) {
+            lines.addAll(updateConverter.toUpdatesAround(move.nextState(), sendStatements));
+        } else {
+            lines.addAll(mustSendFirst ? sendStatements : fieldUpdates.lines());
+            lines.addAll(mustSendFirst ? fieldUpdates.lines() : sendStatements);
+        }
         lines.addAll(branchExit.statements(stepFactoryCall("taken()")));
         return lines;
+    }
+
+    private static boolean sharesModifiedVariable(SyntaxPatterns.MoveCall move) {
+        return EvaluationOrder.usesModifiedVariable(move.nextState())
+                && move.sends().stream()
+                        .flatMap(it -> Stream.of(it.recipient(), it.message()))
+                        .anyMatch(EvaluationOrder::usesModifiedVariable);
     }
 
     private String stepFactoryCall(String callText) {

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,6 +27,12 @@ final class StateUpdateConverter {
     private final FieldReadAnalyzer fieldReads;
     private final MethodScope scope;
     private final Set<String> usedVariableNames = new HashSet<>();
+
+    /// Whether [#toUpdatesAround] is running.
+    private boolean precedesSends;
+
+    /// The temporary variables of the latest group of assignments.
+    private List<String> declarations = List.of();
 
     StateUpdateConverter(ExpressionRewriter rewriter, FieldReadAnalyzer fieldReads) {
         this.rewriter = rewriter;
@@ -173,6 +180,7 @@ final class StateUpdateConverter {
         var temporaryDeclarations = new ArrayList<String>();
         var fieldAssignments = new ArrayList<AssignmentSequencer.Assignment>();
         var modifiedFields = new HashSet<String>();
+        var orderedFields = fieldsToEvaluateFirst(valuesByField);
         valuesByField.forEach((fieldName, value) -> {
             var valueText = rewriter.rewrite(value);
             var readFields = fieldReads.fieldsReadBy(value);
@@ -183,8 +191,8 @@ final class StateUpdateConverter {
             var component =
                     scope.role().state().components().get(scope.role().fields().indexOf(fieldName));
             var typeText = rewriter.helperMethods().stateTypeText(component.getType());
-            valueText = defensiveCopies.of(fieldName, valueText);
-            if (readsOverwrittenField) {
+            valueText = defensiveCopies.of(fieldName, valueText, value);
+            if (readsOverwrittenField || orderedFields.contains(fieldName)) {
                 var temporaryName = reserveTemporaryName(fieldName);
                 temporaryDeclarations.add(
                         "%s %s = %s;".formatted(typeText, temporaryName, valueText));
@@ -201,6 +209,7 @@ final class StateUpdateConverter {
             modifiedFields.add(fieldName);
         });
         rewriter.helperMethods().currentEffects().assignedFields.addAll(modifiedFields);
+        declarations = temporaryDeclarations;
         // Only `with` can put several groups of assignments in one block.
         var temporaryNames = scope.role().isCopyable() ? usedVariableNames : new HashSet<String>();
         return new FieldUpdates(temporaryDeclarations, Set.of())
@@ -210,6 +219,43 @@ final class StateUpdateConverter {
                                 AssignmentSequencer.toSequentialStatements(
                                         fieldAssignments, temporaryNames),
                                 modifiedFields));
+    }
+
+    /// Returns the fields whose values must be computed in the model's order, before any send or
+    /// assignment, because one of them modifies a variable that another uses.
+    private Set<String> fieldsToEvaluateFirst(Map<String, Expression> valuesByField) {
+        var dependent = new ArrayList<>(valuesByField.keySet());
+        dependent.removeIf(it ->
+                !EvaluationOrder.usesModifiedVariable(
+                        Objects.requireNonNull(valuesByField.get(it))));
+        // The sequencer keeps the order unless a later value reads a field that is assigned
+        // earlier.
+        var assigned = new HashSet<String>();
+        boolean mayBeReordered = false;
+        for (var entry : valuesByField.entrySet()) {
+            mayBeReordered |=
+                    !Collections.disjoint(assigned, fieldReads.fieldsReadBy(entry.getValue()));
+            if (dependent.contains(entry.getKey())) {
+                assigned.add(entry.getKey());
+            }
+        }
+        return precedesSends || (mayBeReordered && dependent.size() > 1)
+                ? Set.copyOf(dependent)
+                : Set.of();
+    }
+
+    /// Converts a next state whose values must be computed before the sends, although the fields
+    /// are assigned after them.
+    List<String> toUpdatesAround(Expression nextState, List<String> sends) {
+        precedesSends = true;
+        declarations = List.of();
+        var lines = new ArrayList<>(toFieldUpdates(nextState).lines());
+        precedesSends = false;
+        if (declarations.isEmpty() || Collections.indexOfSubList(lines, declarations) != 0) {
+            throw new UnconvertibleException("the result depends on the order of evaluation");
+        }
+        lines.addAll(declarations.size(), sends);
+        return lines;
     }
 
     private String reserveTemporaryName(String fieldName) {
