@@ -7,6 +7,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.google.common.collect.ImmutableSet;
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -231,6 +232,22 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("com.github.javaparser..")
                 .because("a tree of syntax is no value to hand on: ask the loader for places")
+                .allowEmptyShould(allEmpty())
+                .check(code);
+    }
+
+    @Test
+    void checkerOfGeneratedCodeSharesNothingWithTheGenerator() {
+        var checker = "dev.ironwright.protocols.generator.internal.equivalence";
+        noClasses()
+                .that()
+                .resideInAPackage(checker)
+                .should()
+                .dependOnClassesThat(
+                        JavaClass.Predicates.resideInAPackage(
+                                        "dev.ironwright.protocols.generator..")
+                                .and(JavaClass.Predicates.resideOutsideOfPackage(checker)))
+                .because("a fault that both share would give a false proof")
                 .allowEmptyShould(allEmpty())
                 .check(code);
     }
