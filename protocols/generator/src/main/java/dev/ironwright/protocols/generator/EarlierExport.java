@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// Reads the schemas of the export that a new one replaces.
 final class EarlierExport {
@@ -98,14 +99,25 @@ final class EarlierExport {
         var files = generatedFilesIn("src/main/java/");
         files.addAll(generatedFilesIn("src/main/resources/"));
         var project = new GeneratedProject("earlier", files, Map.of(), Map.of(), Map.of());
-        var classes = Files.createTempDirectory("ironwright-export");
         try {
-            return CodeDigest.ofWholeClasses(
-                    GeneratedServers.compile(project, classes).code().getClass());
+            return codeDigestOf(project, CodeDigest::ofWholeClasses);
         } catch (GenerationException _) {
             return "unknown"; // An edited class needs the user's code.
-        } finally {
-            MoreFiles.deleteRecursively(classes, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+    }
+
+    /// Compiles a project's servers, and returns a digest of their main class.
+    static String codeDigestOf(GeneratedProject project, Function<Class<?>, String> digest) {
+        try {
+            var classes = Files.createTempDirectory("ironwright-export");
+            try {
+                return digest.apply(GeneratedServers.compile(project, classes).code().getClass());
+            } finally {
+                MoreFiles.deleteRecursively(classes, RecursiveDeleteOption.ALLOW_INSECURE);
+            }
+        } catch (IOException e) {
+            throw new GenerationException(
+                    "cannot write to the temporary folder: " + e.getMessage(), e);
         }
     }
 

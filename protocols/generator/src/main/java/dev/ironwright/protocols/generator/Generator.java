@@ -6,6 +6,7 @@ import com.google.common.cache.CacheBuilder;
 import dev.ironwright.protocols.generator.cells.SortOrders;
 import dev.ironwright.protocols.generator.compile.Compiled;
 import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.generator.internal.ProvedProject;
 import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.generator.parts.Project;
 import dev.ironwright.protocols.generator.parts.Projects;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Generates a Java implementation of a message-passing protocol from its model.
@@ -41,14 +43,14 @@ public final class Generator {
     public record Result(GeneratedProject project, List<String> warnings) {}
 
     /// Recent results. Several workbench views request the same project.
-    private static final Cache<ModelKey, Result> PROJECT_CACHE =
+    private static final Cache<ModelKey, ProvedProject> PROJECT_CACHE =
             CacheBuilder.newBuilder().maximumSize(8).softValues().build();
 
     private Generator() {}
 
     /// Generates a Maven project in memory. Each role becomes a class with mutable fields, and
-    /// each action becomes a method. The result compiles; use [Conformance] to test it against
-    /// the model.
+    /// each action becomes a method. An action whose method is not proved equal to it is copied
+    /// verbatim. The result compiles; use [Conformance] to test it against the model.
     ///
     /// @throws GenerationException if the model has no source code or uses an unsupported
     ///   feature, such as shared variables
@@ -65,6 +67,13 @@ public final class Generator {
     /// Like [#generate(Loaded, ExportNames)], with the warnings.
     /// For internal use; this member is not public API.
     public static Result generateWithWarnings(Loaded compiledModel, ExportNames names) {
+        var proved = generateWithProof(compiledModel, names);
+        return new Result(proved.project(), proved.warnings());
+    }
+
+    /// Like [#generateWithWarnings], with the proof that the hosts equal the model.
+    /// For internal use; this member is not public API.
+    public static ProvedProject generateWithProof(Loaded compiledModel, ExportNames names) {
         var cacheKey =
                 new ModelKey(
                         compiledModel.name(), List.copyOf(compiledModel.sources().files()), names);
@@ -81,7 +90,7 @@ public final class Generator {
         return generatedProject;
     }
 
-    private static Result generate(ModelKey key, Model model) {
+    private static ProvedProject generate(ModelKey key, Model model) {
         var modelName = key.modelName;
         try {
             var instance = model.within(Map.of(), Optional.empty());
@@ -92,8 +101,13 @@ public final class Generator {
                             model, key.sourceFiles.stream().map(Generator::withoutFolder).toList());
             var roles = RoleCollector.collectRoles(modelSource, instance);
             var warnings = ClientEnumeration.checkServers(modelSource, instance, roles);
-            var project = generateCompilableProject(key, modelSource, roles, instance);
-            return new Result(ProjectConverter.toGeneratedProject(modelName, project), warnings);
+            Function<Set<String>, GeneratedProject> generator =
+                    verbatim ->
+                            ProjectConverter.toGeneratedProject(
+                                    modelName,
+                                    generateCompilableProject(
+                                            key, modelSource, roles, instance, verbatim));
+            return new VerbatimFallback(model, generator, warnings).generate();
         } catch (Ungeneratable e) {
             throw new GenerationException(e.getMessage() + " (model " + modelName + ")", e);
         }
@@ -109,9 +123,13 @@ public final class Generator {
     /// generated for an action has compile errors, tries again with that action's source code
     /// copied unchanged instead of translated.
     private static Project generateCompilableProject(
-            ModelKey key, ModelSource modelSource, List<Role> roles, Instance instance) {
+            ModelKey key,
+            ModelSource modelSource,
+            List<Role> roles,
+            Instance instance,
+            Set<String> copiedActions) {
         var modelName = key.modelName;
-        var verbatimActions = new HashSet<String>();
+        var verbatimActions = new HashSet<>(copiedActions);
         while (true) {
             var project =
                     Projects.of(
