@@ -110,9 +110,17 @@ public sealed interface Conformance {
     /// Tests a project that is already compiled.
     /// For internal use; this member is not public API.
     static Conformance check(Loaded loadedModel, Target target, List<Reached> checkedInstances) {
+        return check(loadedModel, target, checkedInstances, false);
+    }
+
+    /// Tests a compiled project, which may skip for other reasons if it was edited.
+    /// For internal use; this member is not public API.
+    static Conformance check(
+            Loaded loadedModel, Target target, List<Reached> checkedInstances, boolean isEdited) {
         var totalCounts = new Counts(0, 0, 0);
         for (var checkedInstance : checkedInstances) {
-            var comparison = new Comparison(target, checkedInstance.instance());
+            var comparison =
+                    new Comparison(target, checkedInstance.instance()).ignoringReasonsIf(isEdited);
             try {
                 comparison.compareStarts();
                 checkedInstance.cells().forEach(comparison::compare);

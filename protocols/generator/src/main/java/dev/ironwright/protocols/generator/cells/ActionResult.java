@@ -14,6 +14,15 @@ sealed interface ActionResult {
         }
     }
 
+    /// A skipped step that has nevertheless changed the state or sent packets.
+    record SkippedWithEffects(ActionResult effects) implements ActionResult {
+
+        @Override
+        public String toString() {
+            return "skips, but " + effects;
+        }
+    }
+
     /// The alternative transitions of an enabled action.
     record Transitions(List<Transition> transitions) implements ActionResult {
 

@@ -42,6 +42,7 @@ public final class Comparison {
     private final boolean isOfSamples;
     private final List<Difference> reportedDifferences = new ArrayList<>();
     private final Set<Message> sentMessages = new LinkedHashSet<>();
+    private boolean comparesReasons = true;
     private long evaluationCount;
     private long initialStateCount;
     private long mismatchCount;
@@ -63,6 +64,13 @@ public final class Comparison {
     /// For internal use; this member is not public API.
     public static Comparison ofSamples(Target target, Instance instance) {
         return new Comparison(target, instance, true);
+    }
+
+    /// Accepts any reason for a skip, because edited code may merge or reorder guards.
+    /// For internal use; this member is not public API.
+    public Comparison ignoringReasonsIf(boolean ignoresReasons) {
+        comparesReasons = !ignoresReasons;
+        return this;
     }
 
     /// A mismatch between the outcomes of the model and the generated code.
@@ -152,6 +160,18 @@ public final class Comparison {
                         step.host().orElseThrow(), step.answer(), runner.stateValues(step.state()));
         var results = runner.runChoices(step, step.read().map(this::translateInput), caller);
         return Iterables.indexOf(results, it -> isSameResult(expected, it));
+    }
+
+    /// Runs the generated method on a cell's inputs, and describes the result if it takes a step.
+    /// For internal use; this member is not public API.
+    public Optional<Difference> stepDespiteOverflow(Cell inputs) {
+        return Optional.of(runner.runAction(inputs, inputs.read().map(this::translateInput)))
+                .filter(ActionResult.Transitions.class::isInstance)
+                .map(it ->
+                        new Difference(
+                                describeTestCase(inputs),
+                                "overflows, so the step must be undone",
+                                it.toString()));
     }
 
     private void recordFailure(
@@ -277,7 +297,7 @@ public final class Comparison {
         var isDisabled =
                 expectedResult instanceof ActionResult.Transitions(var transitions)
                         && transitions.isEmpty();
-        return isDisabled
+        return isDisabled || (!comparesReasons && expectedResult instanceof ActionResult.Skipped)
                 ? actualResult instanceof ActionResult.Skipped
                 : expectedResult.equals(actualResult);
     }

@@ -78,7 +78,11 @@ final class GeneratedCodeRunner {
                         arguments.add(choiceProxy);
                     }
                     var stepResult = caller.apply(() -> invoke(method, generatedHost, arguments));
-                    return toResult(stepResult, hostClass.readState(generatedHost), dependencies);
+                    return toResult(
+                            stepResult,
+                            stateValues,
+                            hostClass.readState(generatedHost),
+                            dependencies);
                 });
     }
 
@@ -200,17 +204,24 @@ final class GeneratedCodeRunner {
     }
 
     private static ActionResult toResult(
-            Object stepResult, List<?> stateValues, Map<Class<?>, Object> dependencies) {
+            Object stepResult,
+            List<?> stateBefore,
+            List<?> stateAfter,
+            Map<Class<?>, Object> dependencies) {
         if (stepResult instanceof ActionResult exceptionResult) {
             return exceptionResult;
         }
-        return stepResult.getClass().getSimpleName().equals("Skipped")
-                ? new ActionResult.Skipped(
-                        (String)
-                                Records.get(
-                                        Records.components(stepResult.getClass()).getFirst(),
-                                        stepResult))
-                : transitionResult(stateValues, dependencies);
+        var effects = transitionResult(stateAfter, dependencies);
+        if (!stepResult.getClass().getSimpleName().equals("Skipped")) {
+            return effects;
+        }
+        var reason = Records.get(Records.components(stepResult.getClass()).getFirst(), stepResult);
+        var nothing =
+                new ActionResult.Transitions(
+                        List.of(new ActionResult.Transition(stateBefore, List.of())));
+        return effects.equals(nothing)
+                ? new ActionResult.Skipped((String) reason)
+                : new ActionResult.SkippedWithEffects(effects);
     }
 
     private static ActionResult transitionResult(
