@@ -2,11 +2,13 @@ package dev.ironwright.launcher.json;
 
 import com.google.gson.JsonObject;
 
+import dev.ironwright.invariants.internal.generate.CodeVerdict;
 import dev.ironwright.invariants.internal.generate.ComparisonCoverage;
 import dev.ironwright.invariants.internal.generate.GenerationResult;
 import dev.ironwright.invariants.internal.generate.Verification;
 import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
+import dev.ironwright.protocols.generator.internal.equivalence.CodeProof;
 
 import java.util.List;
 import java.util.Map;
@@ -109,10 +111,12 @@ public record GenerationJson(
             List<String> uncheckedSettings,
             List<String> searchLimits,
             List<String> tested,
-            List<String> trusted)
+            List<String> trusted,
+            String summary,
+            CodeProofJson codeProof)
             implements Json.InlinedSection {
 
-        static VerificationJson of(Verification it) {
+        static VerificationJson of(Verification it, GenerationResult result) {
             return new VerificationJson(
                     Json.mapToList(it.claims(), ClaimJson::of),
                     Json.mapToList(it.contracts(), ContractJson::of),
@@ -120,10 +124,44 @@ public record GenerationJson(
                     it.doubts(),
                     it.uncheckedSettings(),
                     it.searchLimits(),
-                    Verification.TESTED,
-                    it.trusted());
+                    it.tested(),
+                    it.trusted(),
+                    result.summary(),
+                    CodeProofJson.of(it.code(), result));
         }
     }
+
+    record CodeProofJson(
+            String result,
+            List<ObligationJson> obligations,
+            List<String> testedEdits,
+            List<String> mayWrap,
+            List<String> assumptions,
+            Optional<CounterexampleJson> counterexample) {
+        static CodeProofJson of(CodeVerdict code, GenerationResult result) {
+            boolean isRefuted = result.status() == GenerationResult.Status.DIFFERENT;
+            return new CodeProofJson(
+                    isRefuted ? "refuted" : code.isComplete() ? "proved" : "only-tested",
+                    Json.mapToList(
+                            code.proof().obligations(),
+                            it ->
+                                    new ObligationJson(
+                                            Json.kebabCaseName(it.kind()),
+                                            it.name(),
+                                            it.isProved(),
+                                            it.gap().map(CodeProof.Gap::reason))),
+                    code.testedEdits(),
+                    code.proof().wrappingOperations(),
+                    code.proof().assumptions(),
+                    result.refutation()
+                            .map(it ->
+                                    new CounterexampleJson(it.where(), it.expected(), it.got())));
+        }
+    }
+
+    record ObligationJson(String kind, String name, boolean proved, Optional<String> reason) {}
+
+    record CounterexampleJson(String step, String model, String code) {}
 
     record ClaimJson(
             String name,
@@ -165,6 +203,6 @@ public record GenerationJson(
                 result.trial().flatMap(SimulationJson::of),
                 result.coverage().map(ComparisonJson::of),
                 result.sampledDifference().map(it -> DifferenceJson.of(modelName, it)),
-                result.verification().map(VerificationJson::of));
+                result.verification().map(it -> VerificationJson.of(it, result)));
     }
 }

@@ -1,6 +1,7 @@
 package dev.ironwright.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +27,7 @@ import dev.ironwright.explorer.reference.ReferenceExplorer.Findings;
 import dev.ironwright.invariants.Checker;
 import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.Generator;
+import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
 import dev.ironwright.protocols.model.Instance;
@@ -231,6 +233,13 @@ class RandomSourcesTest {
                         .counts();
         assertTrue(counts.cells() > 0);
         totals.add("implementations");
+        var proof = Generator.generateWithProof(loaded, ExportNames.DEFAULT).proof();
+        // Running the code has confirmed each of these proofs.
+        totals.add("proved implementations", proof.provesHosts() ? 1 : 0);
+        proof.unproved()
+                .forEach(it ->
+                        assertFalse(
+                                it.describeGap().contains("the checker failed"), it::describeGap));
         totals.add("compared steps", Math.toIntExact(counts.cells()));
     }
 

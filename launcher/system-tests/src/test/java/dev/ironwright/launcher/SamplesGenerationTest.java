@@ -28,6 +28,9 @@ import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.GenerationException;
 import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.generator.internal.ProvedProject;
+import dev.ironwright.protocols.generator.internal.equivalence.CodeProof;
+import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.Library;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.Loader;
@@ -40,6 +43,7 @@ import dev.ironwright.testing.Seeds;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +51,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -146,6 +153,39 @@ class SamplesGenerationTest {
                         .counts();
         assertEquals(cells(report), counts.cells());
         assertEquals(names(loaded.model().actions()), enabledActions(report));
+        assertProved(loaded, GeneratedSamples.of(name));
+    }
+
+    private static void assertProved(Loaded loaded, GeneratedProject project) {
+        var proof = ProvedProject.proverOf(loaded.model(), project).prove(Optional.empty());
+        assertEquals(List.of(), proof.unproved());
+        assertEquals(project.actions().size(), proof.obligationsOf(CodeProof.Kind.ACTION).size());
+    }
+
+    @Tag("integration")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"lock", "paxos", "raft", "sharding", "two-phase-commit", "view-changes"})
+    void exportOfACourseSolutionIsProved(String lab, @TempDir Path solved) throws IOException {
+        for (var source :
+                List.of(
+                        "../../course/" + lab + "/handout",
+                        "../src/test/resources/course/" + lab)) {
+            try (var files = Files.newDirectoryStream(Path.of(source), "*.java")) {
+                for (var file : files) {
+                    Files.copy(
+                            file,
+                            solved.resolve(file.getFileName()),
+                            StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
+        try (var models = Files.newDirectoryStream(solved, "*Lab.java")) {
+            var loaded = Loader.load(models.iterator().next().toString());
+            assertEquals(
+                    List.of(),
+                    Generator.generateWithProof(loaded, ExportNames.DEFAULT).proof().unproved());
+        }
     }
 
     @Tag("integration")
@@ -159,6 +199,7 @@ class SamplesGenerationTest {
                 assertInstanceOf(Conformance.Same.class, conformance, conformance::toString)
                         .counts();
         assertEquals(cells(report), counts.cells());
+        assertProved(loaded, GeneratedSamples.of(name));
     }
 
     /// Some configurations reach transitions that the default bounds do not.

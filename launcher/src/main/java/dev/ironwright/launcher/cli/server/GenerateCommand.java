@@ -39,7 +39,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// The `generate` command, which generates an implementation and tests it against the model.
+/// The `generate` command, which generates an implementation, proves it and tests it.
 public final class GenerateCommand implements Command {
 
     private static final List<String> REQUIREMENTS =
@@ -48,8 +48,7 @@ public final class GenerateCommand implements Command {
     @Override
     public CommandSpec commandSpec() {
         return OptionSpecs.commandSpec(
-                        "Generates an implementation and tests it against every"
-                                + " explored transition.",
+                        "Generates an implementation and proves its hosts equal to the model.",
                         optionSpecs(),
                         List.of(
                                 "generate lock --out lock-service",
@@ -103,6 +102,9 @@ public final class GenerateCommand implements Command {
                         REQUIREMENTS,
                         "writes nothing and exits with status 19 unless the claims",
                         "hold at the checked bounds, or are proved for the servers"),
+                OptionSpecs.flagOption(
+                        "--require-code-proof",
+                        "the same, unless the hosts and all edits are proved"),
                 OptionSpecs.formatOption());
     }
 
@@ -217,7 +219,8 @@ public final class GenerateCommand implements Command {
                 ClaimEvidence.NONE,
                 proves ? Optional.of(request) : Optional.empty(),
                 LemmaPolicy.searchingIf(!options.hasOption("--no-lemma-search")),
-                requirement);
+                requirement,
+                options.hasOption("--require-code-proof"));
     }
 
     private static ExitCode exitCode(GenerationResult.Status status) {
@@ -257,6 +260,7 @@ public final class GenerateCommand implements Command {
                 .addFlag("--liveness", options.hasOption("--liveness"))
                 .addRepeatedOption("--keep-maximum", options.allValues("--keep-maximum"))
                 .addOption("--require", options.stringValue("--require"))
+                .addFlag("--require-code-proof", options.hasOption("--require-code-proof"))
                 .toString();
     }
 }

@@ -20,6 +20,8 @@ import dev.ironwright.protocols.generator.cells.Target;
 import dev.ironwright.protocols.generator.compile.Classpath;
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.compile.MemoryLoader;
+import dev.ironwright.protocols.generator.internal.equivalence.CodeProof;
+import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.loader.LoadException;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
@@ -51,6 +53,7 @@ public final class GeneratedImplementation {
     private final List<SourceFile> files;
     private final TimedRequests<ProbedCode> requests;
     private @Nullable Target probedTarget;
+    private Optional<CodeProof> proof = Optional.empty();
 
     /// Wraps the project of a model.
     ///
@@ -69,7 +72,36 @@ public final class GeneratedImplementation {
     ///
     /// @throws GenerationException if the model cannot be exported
     public static GeneratedImplementation generate(Loaded model) {
-        return new GeneratedImplementation(model, Generator.generate(model), _ -> {});
+        var generated = Generator.generateWithProof(model, ExportNames.DEFAULT);
+        var implementation = new GeneratedImplementation(model, generated.project(), _ -> {});
+        implementation.proof = Optional.of(generated.proof());
+        return implementation;
+    }
+
+    /// Whether a method is proved equal to its action, with a sentence that explains it.
+    public record MethodStatus(boolean isProved, String explanation) {
+        public String label() {
+            return isProved ? "proved equal" : "not proved";
+        }
+    }
+
+    /// Returns the status of an action's method, if it has one.
+    public Optional<MethodStatus> statusOf(String actionName) {
+        return proof.filter(_ -> project.actions().containsKey(actionName))
+                .map(it ->
+                        it.obstacleOf(actionName)
+                                .map(obstacle ->
+                                        new MethodStatus(
+                                                false,
+                                                "Not proved equal to the model. "
+                                                        + obstacle.describeGap()
+                                                        + "."))
+                                .orElse(
+                                        new MethodStatus(
+                                                true,
+                                                "This method is proved to do what the model's"
+                                                        + " action does, for all states and"
+                                                        + " packets.")));
     }
 
     /// Returns one line on why [#generate] has failed.

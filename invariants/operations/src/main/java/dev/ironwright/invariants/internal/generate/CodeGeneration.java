@@ -19,8 +19,10 @@ import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.generator.KeptEdits;
 import dev.ironwright.protocols.generator.TakenClassNames;
 import dev.ironwright.protocols.generator.UpgradePreview;
+import dev.ironwright.protocols.generator.cells.Target;
 import dev.ironwright.protocols.generator.compile.Compiled;
 import dev.ironwright.protocols.generator.compile.InMemory;
+import dev.ironwright.protocols.generator.compile.MemoryLoader;
 import dev.ironwright.protocols.generator.internal.ServerParameters;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.generator.internal.TrialPlan;
@@ -35,7 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Checks a model, compares its implementation with it, and writes the project if they agree
+/// Checks a model, proves and tests its implementation, and writes the project if they agree
 /// and its servers pass a brief simulation.
 ///
 /// @param modelArgument the model as named on the command line
@@ -87,18 +89,21 @@ public record CodeGeneration(
     /// What is known, attempted and required of the claims.
     ///
     /// @param evidence the earlier results for this version of the model
+    /// @param requiresCodeProof whether code that is only tested prevents the export
     public record ClaimOptions(
             ClaimEvidence evidence,
             Optional<ProofRequest> proof,
             LemmaPolicy lemmaPolicy,
-            Verification.Requirement requirement) {
+            Verification.Requirement requirement,
+            boolean requiresCodeProof) {
 
         public static ClaimOptions of(ClaimEvidence evidence) {
             return new ClaimOptions(
                     evidence,
                     Optional.empty(),
                     LemmaPolicy.DECLARED,
-                    Verification.Requirement.NONE);
+                    Verification.Requirement.NONE,
+                    false);
         }
     }
 
@@ -114,7 +119,7 @@ public record CodeGeneration(
     public GenerationResult run(
             Control control, Progress.Listener listener, Consumer<String> proofProgress) {
         var instance = modelCheck.instance();
-        var generated = Generator.generateWithWarnings(loadedModel, outputOptions.effectiveNames());
+        var generated = Generator.generateWithProof(loadedModel, outputOptions.effectiveNames());
         var takenNames = takenNames();
         var upgrade =
                 new UpgradePreview(
@@ -130,7 +135,6 @@ public record CodeGeneration(
                                 complete(project, ClaimEvidence.NONE, Optional.empty()))
                         : KeptEdits.NONE;
         upgrade.requireMatchingCodec(edits);
-        var editedFiles = edits.files();
         var search =
                 new ModelCheck(instance, modelCheck.searchPlan().withDeadlock(false).withAllCells())
                         .run(control, listener);
@@ -144,16 +148,12 @@ public record CodeGeneration(
         var evidence =
                 new ExportProof(loadedModel, claimOptions, control, proofProgress)
                         .attempt(claimOptions.evidence.withSearch(search), document);
+        var code = CodeVerdict.of(loadedModel.model(), generated, project, edits.files(), control);
         if (control.stopped()) {
             return document.cancelledResult();
         }
-
-        var verification =
-                Verification.of(
-                        loadedModel,
-                        search,
-                        evidence,
-                        new ServerCoverage(loadedModel, instance, project, editedFiles));
+        var coverage = new ServerCoverage(loadedModel, instance, project, edits.files(), code);
+        var verification = Verification.of(loadedModel, search, evidence, coverage);
         document.addVerification(verification, evidence);
         var shortfalls = new ArrayList<>(verification.shortfalls(claimOptions.requirement));
         if (claimOptions.requirement != Verification.Requirement.NONE) {
@@ -235,9 +235,11 @@ public record CodeGeneration(
                         projectWithEdits,
                         compilation.classes(),
                         loadedModel.model().type().getClassLoader());
+        boolean isEdited = document.code().isEdited();
         var conformance =
-                Conformance.check(loadedModel, branches.target(), stepCollector.collectedSteps());
-        var samples = new SampledComparison(report, branches, control);
+                Conformance.check(
+                        loadedModel, branches.target(), stepCollector.collectedSteps(), isEdited);
+        var samples = new SampledComparison(report, branches, isEdited, control);
         if (conformance.passed()) {
             var difference = samples.run(project.server().map(_ -> serverSettings));
             difference.ifPresent(document::addSampledDifference);
@@ -250,6 +252,10 @@ public record CodeGeneration(
         if (conformance instanceof Conformance.Different mismatches) {
             return document.mismatchResult(mismatches, ConstantComparisons.describe(loadedModel));
         }
+        var rejection = rejectUnprovedCode(project, projectWithEdits, report, document, control);
+        if (rejection.isPresent()) {
+            return rejection.get();
+        }
         var counts = ((Conformance.Same) conformance).counts();
         var coverage = samples.coverage();
         document.addCoverage(coverage, VerificationReadme.reportFileOf(project));
@@ -257,6 +263,38 @@ public record CodeGeneration(
                 project.checked(evidenceFrom(report, document.verdictLabel(), counts.cells()));
         return tryAndWrite(
                 coverage.addTo(checkedProject), edits, report, counts, document, control);
+    }
+
+    /// Rejects an edit that is refuted, and code that lacks a required proof.
+    private Optional<GenerationResult> rejectUnprovedCode(
+            GeneratedProject project,
+            GeneratedProject projectWithEdits,
+            Report report,
+            GenerationDocument document,
+            Control control) {
+        var code = document.code();
+        if (code.isEdited() && !code.proof().unproved().isEmpty()) {
+            var difference =
+                    new EditRefutation(
+                                    modelCheck.instance(),
+                                    compiled(projectWithEdits),
+                                    compiled(project),
+                                    control)
+                            .search(code.proof(), report.cells());
+            if (difference.isPresent()) {
+                return Optional.of(document.refutedResult(difference.get()));
+            }
+        }
+        document.addCodeProof();
+        return claimOptions.requiresCodeProof && !code.isComplete()
+                ? Optional.of(document.unprovedCodeResult())
+                : Optional.empty();
+    }
+
+    private Target compiled(GeneratedProject project) {
+        var classes = InMemory.compile(project.sources()).classes();
+        return project.conformanceTarget(
+                new MemoryLoader(classes, loadedModel.model().type().getClassLoader()));
     }
 
     private GenerationResult tryAndWrite(

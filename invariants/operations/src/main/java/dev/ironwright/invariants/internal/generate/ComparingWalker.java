@@ -102,7 +102,8 @@ final class ComparingWalker {
     /// Runs the walks.
     ///
     /// @throws MistakeException if the model fails to create its initial states
-    Result run() {
+    Result run(boolean isEdited) {
+        var _ = comparison.ignoringReasonsIf(isEdited);
         var initial = new InitialChoices(tables);
         if (tables.hasEnvironment()) {
             tables.environments().samplePartitionsIfMany(random);

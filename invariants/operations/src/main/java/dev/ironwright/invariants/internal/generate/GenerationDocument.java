@@ -28,6 +28,7 @@ import dev.ironwright.protocols.generator.Conformance;
 import dev.ironwright.protocols.generator.HandWritten;
 import dev.ironwright.protocols.generator.KeptEdits;
 import dev.ironwright.protocols.generator.UpgradePreview;
+import dev.ironwright.protocols.generator.cells.Comparison;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.Mistake;
@@ -59,6 +60,7 @@ final class GenerationDocument {
     private List<String> upgradeEffects = List.of();
     private Optional<ComparisonCoverage> coverage = Optional.empty();
     private Optional<GenerationResult.SampledDifference> sampledDifference = Optional.empty();
+    private Optional<Comparison.Difference> refutation = Optional.empty();
 
     GenerationDocument(Report report, KeptEdits edits) {
         this.report = report;
@@ -126,6 +128,44 @@ final class GenerationDocument {
             var others = formatCount(claims.exemptClaimCount(), "safety claim");
             addNote(Sentence.caution("Not proved: ", others + " outside the model's @Theorem."));
         }
+    }
+
+    CodeVerdict code() {
+        return verification.orElseThrow().code();
+    }
+
+    void addCodeProof() {
+        code().addTo(out);
+    }
+
+    GenerationResult unprovedCodeResult() {
+        code().shortfalls().stream()
+                .filter(it -> !it.startsWith("Only tested"))
+                .forEach(it -> out.addText(Severity.BAD, 1, it));
+        out.addText(verdictSentence().toString());
+        return buildResult(
+                Status.UNVERIFIED,
+                Sentence.bad(
+                        "Not exported: ",
+                        "the code passes its tests, but does not meet --require-code-proof; nothing"
+                                + " was written."));
+    }
+
+    GenerationResult refutedResult(Comparison.Difference difference) {
+        refutation = Optional.of(difference);
+        code().proof().unproved().stream()
+                .limit(1)
+                .forEach(it -> out.addText("Not proved: " + it.describeGap() + "."));
+        addMismatches(
+                List.of(
+                        new Conformance.Mismatch(
+                                difference.where(), difference.expected(), difference.got())));
+        out.addText(
+                "If no execution has these inputs, add an invariant about one host or packet that"
+                        + " excludes them.");
+        return rejectedResult(
+                "Refuted: ",
+                "the edited code and the model were both run on this step, and differ; ");
     }
 
     /// Returns the verdict of the search for the README. It is `holds` only if nothing else is known.
@@ -299,7 +339,7 @@ final class GenerationDocument {
         var caveat = new OutdatedEdits(edits).caveat();
         var match =
                 new Sentence(
-                        isViolated || !caveat.isEmpty()
+                        isViolated || !caveat.isEmpty() || !code().isComplete()
                                 ? Severity.CAUTION
                                 : verdictSentence.severity(),
                         "Code matches: ",
@@ -308,6 +348,11 @@ final class GenerationDocument {
         // A failure or doubt stays last, where both front ends show the verdict.
         boolean isInDoubt = !verification.orElseThrow().doubts().isEmpty();
         conclusion.addAll(isViolated || isInDoubt ? 1 : 2, proofSentences());
+        var summary = verification.orElseThrow().summary();
+        boolean isQualified = conclusion.stream().anyMatch(it -> it.severity() != Severity.GOOD);
+        conclusion.add(
+                isViolated || isInDoubt ? conclusion.size() - 1 : conclusion.size(),
+                isQualified ? Sentence.caution(summary.openingWords(), summary.text()) : summary);
         missingServer.ifPresent(
                 it -> conclusion.add(isViolated || isInDoubt ? 1 : conclusion.size(), it));
         return buildResult(Status.WRITTEN, conclusion.toArray(Sentence[]::new));
@@ -327,13 +372,7 @@ final class GenerationDocument {
     /// @param constantComparisons the places where the model applies `==` or `!=` to a constant
     GenerationResult mismatchResult(
             Conformance.Different mismatches, List<String> constantComparisons) {
-        for (var mismatch : mismatches.first()) {
-            out.addText(Severity.BAD, 1, "Step: " + mismatch.where());
-            out.addDetail("model:     " + mismatch.expected());
-            out.addDetail((editedFiles.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
-        }
-        mismatches.first().stream().findFirst().ifPresent(this::addFirstDifference);
-        addEditedSources();
+        addMismatches(mismatches.first());
         if (!constantComparisons.isEmpty()) {
             out.addText(
                     "Possible cause: == and != compare a constant by identity in the model, but by"
@@ -347,6 +386,16 @@ final class GenerationDocument {
                         .formatted(
                                 formatCount(mismatches.differing(), "result"),
                                 formatCount(mismatches.counts().cells(), "host step")));
+    }
+
+    private void addMismatches(List<Conformance.Mismatch> mismatches) {
+        for (var mismatch : mismatches) {
+            out.addText(Severity.BAD, 1, "Step: " + mismatch.where());
+            out.addDetail("model:     " + mismatch.expected());
+            out.addDetail((editedFiles.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
+        }
+        mismatches.stream().findFirst().ifPresent(this::addFirstDifference);
+        addEditedSources();
     }
 
     private void addEditedSources() {
@@ -418,6 +467,7 @@ final class GenerationDocument {
                 evidence,
                 upgradeEffects,
                 coverage,
-                sampledDifference);
+                sampledDifference,
+                refutation);
     }
 }

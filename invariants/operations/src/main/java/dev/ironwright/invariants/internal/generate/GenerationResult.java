@@ -10,6 +10,7 @@ import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.document.TitledTrace;
 import dev.ironwright.protocols.generator.GeneratedFile;
 import dev.ironwright.protocols.generator.GeneratedProject;
+import dev.ironwright.protocols.generator.cells.Comparison;
 import dev.ironwright.protocols.generator.internal.ServerTrial;
 import dev.ironwright.protocols.internal.Shell;
 import dev.ironwright.protocols.model.Instance;
@@ -29,6 +30,7 @@ import java.util.Optional;
 /// @param evidence the earlier results, with those of this run
 /// @param upgrade what the servers will do with the earlier export's data and clients
 /// @param coverage the extent of the comparison, if the code matches the model
+/// @param refutation a replayed step on which edited code differs, found after its proof failed
 public record GenerationResult(
         Status status,
         ReportDocument document,
@@ -39,7 +41,17 @@ public record GenerationResult(
         ClaimEvidence evidence,
         List<String> upgrade,
         Optional<ComparisonCoverage> coverage,
-        Optional<SampledDifference> sampledDifference) {
+        Optional<SampledDifference> sampledDifference,
+        Optional<Comparison.Difference> refutation) {
+
+    /// Returns the whole result in one sentence, which is the reason if nothing was written.
+    public String summary() {
+        var sentence =
+                status == Status.WRITTEN
+                        ? verification.orElseThrow().summary()
+                        : document.conclusion().getLast();
+        return sentence.toString();
+    }
 
     /// A difference between the code and the model that only a sample showed.
     ///
@@ -108,7 +120,7 @@ public record GenerationResult(
     public enum Status {
         WRITTEN,
         DIFFERENT,
-        /// The claims do not meet the requirement.
+        /// The claims or the code do not meet a requirement.
         UNVERIFIED,
         MODEL_FAILED,
         /// A simulated server stopped, or one of its actions threw.

@@ -28,11 +28,13 @@ final class SampledComparison {
     private final Report report;
     private final SampleBounds bounds;
     private final BranchCoverage coverage;
+    private final boolean isEdited;
     private final Control control;
     private final List<ComparingWalker.Result> results = new ArrayList<>();
     private final List<ComparisonCoverage.Sample> samples = new ArrayList<>();
 
-    SampledComparison(Report report, BranchCoverage coverage, Control control) {
+    SampledComparison(Report report, BranchCoverage coverage, boolean isEdited, Control control) {
+        this.isEdited = isEdited;
         this.report = report;
         bounds = new SampleBounds(report.instance());
         this.coverage = coverage;
@@ -87,7 +89,7 @@ final class SampledComparison {
                         () ->
                                 new ComparingWalker(
                                                 instance.get(), coverage, control, results.size())
-                                        .run());
+                                        .run(isEdited));
         result.ifPresent(it -> {
             results.add(it);
             samples.add(

@@ -28,7 +28,11 @@ import java.util.stream.Stream;
 /// @param checked the instance of the search
 /// @param generated the project without the edited files
 record ServerCoverage(
-        Loaded loaded, Instance checked, GeneratedProject generated, HandWritten editedFiles) {
+        Loaded loaded,
+        Instance checked,
+        GeneratedProject generated,
+        HandWritten editedFiles,
+        CodeVerdict code) {
 
     private static final Pattern HOST_KEY = Pattern.compile("(?m)^[^#=\\w]*host\\.(\\w+)");
 
@@ -129,8 +133,8 @@ record ServerCoverage(
             case EDITED_CODE ->
                     Optional.of("the edited code always behaves like the generated code")
                             .filter(_ ->
-                                    editedFiles.changed().keySet().stream()
-                                            .anyMatch(it -> it.startsWith("src/main/")));
+                                    !code.testedEdits().isEmpty()
+                                            || (code.isEdited() && !code.proof().provesHosts()));
             case RECONFIGURATION ->
                     Optional.of(
                             "that parameters, even those marked @Tuning, never change and are equal"

@@ -5,7 +5,9 @@ import dev.ironwright.invariants.internal.status.ClaimStatus;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.invariants.liveness.LivenessReport;
 import dev.ironwright.invariants.prover.ContractUse;
+import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.report.ClaimKind;
+import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.ClaimType;
@@ -38,14 +40,13 @@ public record Verification(
         List<String> warnings,
         List<String> uncheckedSettings,
         List<String> searchLimits,
-        List<String> trusted) {
+        List<String> trusted,
+        CodeVerdict code) {
 
-    /// The parts for which there are tests, but no proofs.
-    public static final List<String> TESTED =
-            List.of(
-                    "the generated host classes and the codec, against the model",
-                    "the runtime (networking, storage and timers), by Ironwright's tests with"
-                            + " injected faults");
+    /// What remains of the assumption about overflow if servers undo the steps that overflow.
+    private static final String OVERFLOW_OUTSIDE_STEPS =
+            "A server undoes a step that overflows, so it is only assumed that no integer overflows"
+                    + " in a claim, a ghost or a library method.";
 
     private static final List<String> ALWAYS_TRUSTED =
             List.of(
@@ -115,7 +116,7 @@ public record Verification(
                         it -> ClaimKind.of(it).canBeOmitted());
         var doubts = new ClaimDoubts(loaded, listed, search, evidence);
         for (var claim : listed) {
-            var status = doubts.statusOf(claim);
+            var status = withoutOverflowInSteps(claim, doubts.statusOf(claim), coverage);
             var gap = gapOf(claim, status, doubts, coverage);
             var proof = Optional.ofNullable(evidence.proofs().get(claim.name()));
             var comment = loaded.sources().doc(claim.record()).orElse("").strip();
@@ -146,7 +147,56 @@ public record Verification(
                 doubts.warnings(),
                 coverage.uncheckedSettings(),
                 coverage.searchLimits(),
-                Values.concat(trusted, coverage.assumptions()));
+                Values.concat(trusted, coverage.assumptions()),
+                coverage.code());
+    }
+
+    /// A step that is undone is not taken, which cannot violate a safety claim.
+    private static ClaimStatus withoutOverflowInSteps(
+            ClaimType claim, ClaimStatus status, ServerCoverage coverage) {
+        var kind = ClaimKind.of(claim);
+        if (kind.isLiveness()
+                || kind == ClaimKind.FINAL
+                || kind == ClaimKind.TIME_BOUND
+                || !coverage.code().isComplete()
+                || coverage.generated().server().isEmpty()) {
+            return status;
+        }
+        var explanation =
+                status.explanation().replace(ProofReport.NO_OVERFLOW, OVERFLOW_OUTSIDE_STEPS);
+        return new ClaimStatus(
+                status.verdict(),
+                status.scope(),
+                explanation,
+                status.contractCount(),
+                status.hasAssumptions());
+    }
+
+    /// Returns the parts for which there are tests, but no proofs.
+    public List<String> tested() {
+        return code.testedParts();
+    }
+
+    /// Returns the whole result in one sentence.
+    public Sentence summary() {
+        var listed = Values.filter(claims, it -> !it.status.equals(ClaimStatus.NOT_APPLICABLE));
+        boolean hasGap =
+                listed.stream()
+                        .anyMatch(it ->
+                                it.status.verdict().isProved()
+                                        && it.gap
+                                                .filter(gap ->
+                                                        !gap.equals(ClaimComparison.NO_SERVERS_GAP))
+                                                .isPresent());
+        var caveat =
+                (hasGap ? " (which does not cover the servers)" : "")
+                        + (doubts.isEmpty() && failures.isEmpty() ? "" : " (which is in doubt)");
+        return ExportSummary.of(
+                Values.map(
+                        listed,
+                        it -> new ExportSummary.Claim(it.name, it.kind, it.status.verdict())),
+                caveat,
+                code);
     }
 
     private static Optional<String> gapOf(

@@ -49,7 +49,12 @@ final class VerificationReadme {
         var links =
                 sources.linksTo(
                         Values.map(verification.claims(), Verification.VerifiedClaim::name));
-        var blocks = new ArrayList<>(List.of("## Claims", SOURCES_NOTE));
+        var blocks =
+                new ArrayList<>(
+                        List.of(
+                                "## Claims",
+                                "**Overall:** " + escaped(verification.summary().text()),
+                                SOURCES_NOTE));
         blocks.addAll(sources.lemmaNotes());
         if (evidence.proofs().isEmpty()
                 && verification.failures().isEmpty()
@@ -60,6 +65,7 @@ final class VerificationReadme {
         var report = sections(verification, links, model.sources());
         boolean isLong = report.length() > MAX_INLINE_LENGTH;
         blocks.add(isLong ? summary(verification) : report);
+        blocks.add(verification.code().markdown());
         blocks.add(Readme.CHECKED);
         var result =
                 project.withText(
@@ -93,8 +99,7 @@ final class VerificationReadme {
                 .forEach(it -> blocks.add("Coverage assumes that " + escaped(it) + "."));
         blocks.add(
                 """
-                A claim that *holds* was checked only within bounds. The claims are about the model: the generated
-                code and the runtime are tested, not proved. [%1$s](%1$s) has each claim with its bounds,
+                A claim that *holds* was checked only within bounds. [%1$s](%1$s) has each claim with its bounds,
                 assumptions and conditions, the warnings, and the parts that are trusted.\
                 """
                         .formatted(REPORT_FILE));
@@ -178,8 +183,8 @@ final class VerificationReadme {
                     "Servers ignore the limits of the search: %s."
                             .formatted(escaped(String.join(", ", verification.searchLimits()))));
         }
-        blocks.add("The claims are about the model. These parts are tested, not proved:");
-        blocks.add(list(Verification.TESTED));
+        blocks.add("These parts are tested, not proved:");
+        blocks.add(list(verification.tested()));
         blocks.add("These are trusted:");
         blocks.add(list(verification.trusted()));
         return String.join("\n\n", blocks);

@@ -146,7 +146,7 @@ final class Z3 {
         };
     }
 
-    private static <T> Optional<T> run(
+    static <T> Optional<T> run(
             String script,
             Options options,
             BooleanSupplier shouldStop,
