@@ -1,9 +1,11 @@
 package dev.ironwright.junit;
 
 import dev.ironwright.explorer.Control;
+import dev.ironwright.invariants.internal.generate.ExportSummary;
 import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
 import dev.ironwright.invariants.internal.prove.LemmaPolicy;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
+import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.document.ReportDocument;
 import dev.ironwright.invariants.report.text.DocumentTextRenderer;
@@ -28,15 +30,17 @@ record ProofRunner(
         Optional<Network> network,
         int seed,
         Optional<Duration> timeLimit,
-        boolean includesLiveness) {
+        boolean includesLiveness,
+        boolean includesHosts) {
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
     void assertVerdict(String expectedVerdictText, Loaded loadedModel, boolean searchesLemmas) {
         var expectedVerdict = ExpectedProofVerdict.parse(expectedVerdictText);
         var policy = LemmaPolicy.searchingIf(searchesLemmas && expectedVerdict.allowsLemmaSearch());
+        var request = expectedVerdict.restrict(createRequest());
         var document =
-                new ProofAttempt(loadedModel, expectedVerdict.restrict(createRequest()))
+                new ProofAttempt(loadedModel, request)
                         .runAndReport(policy, new Control(), searchProgress(loadedModel.name()));
         var report = document.proofReport();
         var mismatch = expectedVerdict.findMismatch(report);
@@ -47,6 +51,9 @@ record ProofRunner(
             }
             document.checkWarnings()
                     .forEach(it -> System.err.println("Warning: " + it.text() + "."));
+            if (includesHosts) {
+                assertHostsProved(loadedModel, ClaimEvidence.NONE.withProof(request, document));
+            }
             return;
         }
         // The verdict comes first, because test reports often show only one line.
@@ -62,6 +69,15 @@ record ProofRunner(
                 String.join("\n", lines).stripTrailing(),
                 expectedVerdictText,
                 report.outcome().label());
+    }
+
+    private static void assertHostsProved(Loaded loadedModel, ClaimEvidence evidence) {
+        var code = ExportSummary.proveHosts(loadedModel);
+        var summary = ExportSummary.ofProofs(loadedModel.model(), evidence, code);
+        if (!code.isComplete()) {
+            throw new AssertionFailedError(summary + "\n" + String.join("\n", code.shortfalls()));
+        }
+        System.err.println(loadedModel.name() + ": " + summary);
     }
 
     /// Logs the start of a search for lemmas, and then its progress at intervals.

@@ -40,6 +40,7 @@ public final class ProtocolProof {
     private String expectedVerdict = "proved";
     private int seed;
     private boolean includesLiveness;
+    private boolean includesHosts;
     private boolean searchesLemmas = true;
 
     private ProtocolProof(Class<?> protocolClass) {
@@ -65,6 +66,12 @@ public final class ProtocolProof {
     /// Also proves all liveness claims.
     public ProtocolProof liveness() {
         includesLiveness = true;
+        return this;
+    }
+
+    /// Also exports the model in memory, and proves that its hosts equal the model.
+    public ProtocolProof hosts() {
+        includesHosts = true;
         return this;
     }
 
@@ -138,7 +145,8 @@ public final class ProtocolProof {
                         network,
                         seed,
                         timeLimit,
-                        includesLiveness)
+                        includesLiveness,
+                        includesHosts)
                 .assertVerdict(expectedVerdict, loadedModel, searchesLemmas);
     }
 

@@ -86,6 +86,22 @@ class ProtocolProofTest {
         assertTrue(text.contains("A sampled state violates WithinCapacity"), text);
     }
 
+    @Tag("integration")
+    @Test
+    void proofWithHostsPrintsTheWholeResult() {
+        var originalErr = System.err;
+        var output = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
+        try {
+            ProtocolProof.of(Ticket.class).hosts().run();
+        } finally {
+            System.setErr(originalErr);
+        }
+        var text = output.toString(StandardCharsets.UTF_8);
+        assertTrue(text.contains("Overall: the model is proved to satisfy "), text);
+        assertTrue(text.contains("the exported hosts are proved equal to the model;"), text);
+    }
+
     @Test
     void missingProverIsReportedWithTheDependencyToAdd() throws Exception {
         try (var classLoader = new ClassLoaderWithoutProver()) {
