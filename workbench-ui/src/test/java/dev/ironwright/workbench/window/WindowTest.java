@@ -40,6 +40,7 @@ class WindowTest {
     static void awaitGeneratedPath(OpenWindow window) {
         window.until(
                 "the generated path", () -> !window.all("#generated-code .path-taken").isEmpty());
+        assertEquals("proved equal", window.text("#generated-code-status"));
     }
 
     static void awaitGeneratedCode(OpenWindow window) {

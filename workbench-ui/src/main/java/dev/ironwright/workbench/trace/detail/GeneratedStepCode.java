@@ -4,6 +4,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.internal.code.GeneratedImplementation;
+import dev.ironwright.invariants.internal.code.GeneratedImplementation.MethodStatus;
 import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.model.Instance;
@@ -12,6 +13,7 @@ import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 
@@ -31,6 +33,8 @@ final class GeneratedStepCode {
     private final BackgroundJob<Void> job;
     private final ExplainedCode code;
     private final ReadOnlyStringWrapper failure = new ReadOnlyStringWrapper("");
+    private final ReadOnlyObjectWrapper<Optional<MethodStatus>> status =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private @Nullable Loaded modelToGenerate;
     private @Nullable GeneratedImplementation implementation;
     private Optional<Selection> selection = Optional.empty();
@@ -51,6 +55,10 @@ final class GeneratedStepCode {
 
     ReadOnlyStringProperty failureProperty() {
         return failure.getReadOnlyProperty();
+    }
+
+    ReadOnlyObjectProperty<Optional<MethodStatus>> statusProperty() {
+        return status.getReadOnlyProperty();
     }
 
     void selectModel(Loaded model) {
@@ -108,6 +116,12 @@ final class GeneratedStepCode {
         code.show(selection.map(it -> locate(it.transition().step())).orElse(NO_SELECTION));
         var generated = implementation;
         var marked = changes;
+        status.set(
+                generated != null
+                                && locationProperty().get()
+                                        instanceof StepCodeLocation.Available method
+                        ? generated.statusOf(method.actionOrMethodName())
+                        : Optional.empty());
         if (generated != null) {
             selection.ifPresent(it ->
                     code.explain(() ->

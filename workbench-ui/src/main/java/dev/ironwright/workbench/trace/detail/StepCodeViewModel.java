@@ -2,6 +2,7 @@ package dev.ironwright.workbench.trace.detail;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.internal.code.GeneratedImplementation.MethodStatus;
 import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explainer;
 import dev.ironwright.invariants.report.explain.MissingFairness;
@@ -102,6 +103,11 @@ public final class StepCodeViewModel {
     /// The same action in the generated implementation.
     public ReadOnlyObjectProperty<StepCodeLocation> generatedCodeLocationProperty() {
         return generatedCode.locationProperty();
+    }
+
+    /// Whether that method is proved equal to the action.
+    ReadOnlyObjectProperty<Optional<MethodStatus>> generatedCodeStatusProperty() {
+        return generatedCode.statusProperty();
     }
 
     /// The claim that the trace violates, or the goal that it reaches.

@@ -45,6 +45,7 @@ public final class TraceCodePane extends VBox {
                                 .when(generatedButton.selectedProperty()),
                         100);
         generatedView.setId("generated-code");
+        generatedView.addToHeader(createStatusLabel());
         generatedButton.setId("show-generated-code");
         generatedButton.getStyleClass().addAll(Styles.FLAT, "heading", "diagram-choice");
         stepView.addToHeader(generatedButton);
@@ -77,6 +78,25 @@ public final class TraceCodePane extends VBox {
         viewModel.generationFailureProperty().subscribe(_ -> updatePanes());
         viewModel.lastStateProperty().subscribe(_ -> updatePanes());
         heightProperty().subscribe(_ -> Platform.runLater(this::updatePanes));
+    }
+
+    private Label createStatusLabel() {
+        var label = new Label();
+        label.setId("generated-code-status");
+        label.setMinWidth(USE_PREF_SIZE);
+        label.getStyleClass().add(Styles.TEXT_SMALL);
+        viewModel
+                .generatedCodeStatusProperty()
+                .subscribe(status -> {
+                    Panes.setShown(label, status.isPresent());
+                    status.ifPresent(it -> {
+                        label.setText(it.label());
+                        label.getStyleClass().removeAll(Styles.SUCCESS, Styles.WARNING);
+                        label.getStyleClass().add(it.isProved() ? Styles.SUCCESS : Styles.WARNING);
+                        Buttons.setHelpText(label, it.explanation());
+                    });
+                });
+        return label;
     }
 
     private void updatePanes() {
