@@ -37,7 +37,7 @@ public final class Meter implements Protocol<Meter.Bounds> {
         public Outcome<Host> step(Host self, Local at) {
             if (self.total() < LIMITS.getFirst()) return skip("is not full");
             long large = self.recent().stream().filter(it -> it > self.total()).count();
-            return oneOf(to(self.with(Host::mode, Mode.CLOSED)), to(self.with(Host::total, (int) large)));
+            return oneOf(to(self.with(Host::mode, Mode.CLOSED)), to(self.with(Host::total, self.total() + 1 > 9 ? 0 : (int) large)));
         }
     }
 }

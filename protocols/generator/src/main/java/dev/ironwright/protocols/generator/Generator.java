@@ -6,7 +6,6 @@ import com.google.common.cache.CacheBuilder;
 import dev.ironwright.protocols.generator.cells.SortOrders;
 import dev.ironwright.protocols.generator.compile.Compiled;
 import dev.ironwright.protocols.generator.compile.InMemory;
-import dev.ironwright.protocols.generator.internal.ProvedProject;
 import dev.ironwright.protocols.generator.parts.ExportNames;
 import dev.ironwright.protocols.generator.parts.Project;
 import dev.ironwright.protocols.generator.parts.Projects;

@@ -1,6 +1,5 @@
 package dev.ironwright.protocols.generator;
 
-import dev.ironwright.protocols.generator.internal.ProvedProject;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof;
 import dev.ironwright.protocols.model.Model;
 import dev.ironwright.runtime.internal.host.CodeDigest;

@@ -9,7 +9,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.MoreCollectors;
 
 import dev.ironwright.protocols.generator.compile.InMemory;
-import dev.ironwright.protocols.generator.internal.ProvedProject;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof.Obligation;
 import dev.ironwright.protocols.generator.parts.ExportNames;
@@ -48,6 +47,13 @@ class CodeProofTest {
             Host | not an action | public int total() { | public Runnable reset() { return () -> total = 0; } public int total() {
             Host | not private | private int total; | int total;
             Host | rebuilt host | return total; | return total & 0xffff;
+            Host | Close: | Math.addExact(total, 1) > 9 | total + 1 > 9
+            Host | rebuilding can throw | return total; | recent.getFirst(); return total;
+            Host | assigns the field | private int total; | private int total; private final Runnable clear = () -> total = 0; public void reset() { clear.run(); }
+            Host | initializer throws | private int total; | private int total; static final int THIRD = Meter.LIMITS.get(2);
+            Host | modifies a constant | private int total; | private int total; static { Meter.LIMITS.set(0, 4); }
+            MeterCodec | another kind | to.list(it.recent() | to.set(it.recent() | from.list(4, ByteReader::int32)); | java.util.List.copyOf(from.set(4, ByteReader::int32)));
+            MeterCodec | can throw | var to = new ByteWriter(); | var add = (MeterMessage.Add) message; var to = new ByteWriter();
             Meter | of(4, 5) | List.of(3, 5) | List.of(4, 5)
             MeterMessage | its constructor | amount) implements MeterMessage {} | amount) implements MeterMessage { public Add { amount = amount == 77 ? 0 : amount; } }
             MeterMessage | its method recent | recent) implements MeterMessage {} | recent) implements MeterMessage { public List<Integer> recent() { return recent.size() > 9 ? List.of() : recent; } }
@@ -108,6 +114,14 @@ class CodeProofTest {
         assertNotEquals(code.codeDigest(), digests.getKey());
     }
 
+    private static String applyEdits(String source, String[] cells) {
+        var text = source;
+        for (int i = 2; i < cells.length; i += 2) {
+            text = text.replace(cells[i], cells[i + 1]);
+        }
+        return text;
+    }
+
     static Stream<String> deceptiveEdits() {
         return DECEPTIVE_EDITS.lines();
     }
@@ -125,7 +139,7 @@ class CodeProofTest {
                         .project()
                         .withText(
                                 "src/main/java/meter/" + cells[0] + ".java",
-                                it -> it.replace(cells[2], cells[3]));
+                                it -> applyEdits(it, cells));
         assertFalse(generated.project().equals(edited), "the edit does not apply");
         assertEquals(List.of(), InMemory.compile(edited.sources()).errors());
         var gaps = gapsOf(ProvedProject.proverOf(model.model(), edited).prove(Optional.empty()));

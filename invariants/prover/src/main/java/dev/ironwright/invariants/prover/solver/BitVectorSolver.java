@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 public final class BitVectorSolver {
 
     /// A limit on work instead of time makes the answers reproducible.
-    private static final int RESOURCE_LIMIT = 5_000_000;
+    private static final int RESOURCE_LIMIT = 20_000_000;
 
     /// The solver's verdict.
     ///

@@ -192,9 +192,14 @@ final class ArithmeticQuery {
         };
     }
 
-    /// A lambda or a constant may bind variables, so it equals only the same term.
+    /// A lambda or a constant may bind variables, and an exception is no function of its operation's
+    /// value. Each therefore equals only the same term.
     private String uninterpreted(String purpose, Term term) {
-        boolean isAtomic = term.operator instanceof Lambda || term.is(Tag.CONSTANT);
+        boolean isAtomic =
+                term.operator instanceof Lambda
+                        || term.is(Tag.CONSTANT)
+                        || term.is(Tag.RAISES)
+                        || term.is(Tag.EXCEPTION);
         var arguments =
                 isAtomic
                         ? new String[0]

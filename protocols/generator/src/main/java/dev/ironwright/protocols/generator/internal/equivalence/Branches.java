@@ -5,6 +5,7 @@ import dev.ironwright.protocols.generator.internal.equivalence.Operator.Calculat
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Call;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.ClassLiteral;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Closure;
+import dev.ironwright.protocols.generator.internal.equivalence.Operator.Component;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.EnumConstant;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Input;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Instance;
@@ -18,8 +19,11 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.SwitchCase;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
@@ -90,6 +94,10 @@ final class Branches {
                     it == Tag.OBJECT || it == Tag.BOX || it == Tag.CHOSEN_MOVE || it == Tag.OUTBOX;
             case Call it -> LibraryTable.neverReturnsNull(it);
             case Input it -> !it.mayBeNull();
+            case Component it ->
+                    it.type().equals("api.Packet")
+                            && value.get(0).operator instanceof Input packet
+                            && !packet.mayBeNull();
             default -> false;
         };
     }
@@ -214,8 +222,17 @@ final class Branches {
         boolean isNextState =
                 value.is(Outcomes.NEXT)
                         && interpreter.context.correspondence.isState(program.name(type));
+        // The same holds of a collector's result, which the export casts to a wider type for a
+        // copy.
+        boolean isCollected =
+                value.operator instanceof Call call
+                        && call.name().equals("collect")
+                        && call.body().isEmpty()
+                        && List.of(Collection.class, List.class, Set.class, Map.class)
+                                .contains(type);
         boolean passes =
                 isNextState
+                        || isCollected
                         || path.facts.getOrDefault(test, false)
                         || value.descriptor().equals(descriptor)
                         || (value.is(Tag.BOX) && LibraryCall.isBoxClass(value, type))
@@ -233,6 +250,7 @@ final class Branches {
 
     /// Continues after an operation that may throw, and also at each handler that may catch it.
     Term check(Path path, Term operation, Next then) {
+        path.checkLog.add(operation);
         if (path.checks.contains(operation)) {
             return then.on(path);
         }

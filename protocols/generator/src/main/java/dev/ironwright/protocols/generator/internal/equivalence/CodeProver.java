@@ -97,11 +97,35 @@ public final class CodeProver {
             }
             names.codec()
                     .ifPresent(it -> obligations.addAll(new CodecProof(context, it).obligations()));
+            obligations.addAll(faultyInitializers(context));
             return new CodeProof(
                     List.copyOf(obligations),
                     List.copyOf(context.wrappingOperations),
                     assumptionsOf(context));
         }
+    }
+
+    /// Returns an obligation only for each initializer that fails, because most classes have none.
+    private static List<Obligation> faultyInitializers(Context context) {
+        var faulty = new ArrayList<Obligation>();
+        var checked = new HashSet<Class<?>>();
+        while (checked.size() < context.usedClasses.size()) {
+            for (var type : List.copyOf(context.usedClasses)) {
+                Supplier<Optional<Gap>> attempt =
+                        () -> {
+                            Program.supertypes(type)
+                                    .filter(context.correspondence.export::owns)
+                                    .forEach(context.constants::requireHarmlessInitializer);
+                            return Optional.empty();
+                        };
+                if (checked.add(type)) {
+                    Optional.of(obligation(Kind.TYPE, type.getSimpleName(), attempt))
+                            .filter(it -> !it.isProved())
+                            .ifPresent(faulty::add);
+                }
+            }
+        }
+        return faulty;
     }
 
     private static void findCopiedComponents(Context context) {

@@ -156,6 +156,7 @@ final class CodecProof {
                 new Interpreter(context, export, Interpreter.Mode.INLINED);
         private final DecodedValues decoded = new DecodedValues(context, codec);
         private int elementCount;
+        private Term writtenValue = Term.NULL;
 
         /// The number of checks that the value has passed when it was built.
         private int constructorChecks;
@@ -198,6 +199,7 @@ final class CodecProof {
             Then writes =
                     (path, value) -> {
                         constructorChecks = path.checks.size();
+                        writtenValue = value;
                         var arguments =
                                 write.getParameterCount() == 1
                                         ? List.of(value)
@@ -228,7 +230,7 @@ final class CodecProof {
                 var check =
                         path.checks.stream()
                                 .skip(earlierChecks)
-                                .filter(it -> !it.is(Tag.CAST) && !it.is(Tag.NON_NULL))
+                                .filter(it -> !DecodedValues.passesForValidValues(it))
                                 .findFirst();
                 if (!decoded.isEqual(value, copy)) {
                     throw new UnsupportedCodeException(
@@ -348,6 +350,12 @@ final class CodecProof {
         }
 
         private Term append(Path path, String kind, List<Term> arguments, Then then) {
+            if (kind.startsWith("write")
+                    && write.getParameterCount() > 1
+                    && arguments.getLast().equals(writtenValue)) {
+                throw new UnsupportedCodeException(
+                        "it passes its whole value on, so the induction may not end");
+            }
             if (!arguments.getFirst().equals(WRITER) || path.depth > 0) {
                 throw new UnsupportedCodeException("it writes to another stream, or in a lambda");
             }

@@ -1,5 +1,7 @@
 package dev.ironwright.protocols.generator.internal.equivalence;
 
+import com.google.common.base.Throwables;
+
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Closure;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.EnumConstant;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Tag;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -58,6 +61,11 @@ final class Constants {
             throw new UnsupportedCodeException(
                     "it uses the mutable static field " + field.getName());
         }
+        if (BaseStream.class.isAssignableFrom(field.getType())
+                || value.descriptor().endsWith("Stream;")) {
+            throw new UnsupportedCodeException(
+                    "the constant %s is a stream".formatted(field.getName()));
+        }
         var stored = interpreter.lambdas.stored(path, value);
         path.fields.put(
                 key(field),
@@ -75,13 +83,31 @@ final class Constants {
 
     /// Returns what the initializer assigns to a field, even if it is an enum constant.
     Term valueOf(Program program, Field field) {
-        var owner = field.getDeclaringClass();
+        return valuesOf(program, field.getDeclaringClass())
+                .getOrDefault(field.getName(), Term.NULL);
+    }
+
+    /// Rejects a class of the export whose initializer throws, or modifies another object.
+    void requireHarmlessInitializer(Class<?> type) {
+        var export = context.correspondence.export;
+        if (export.code(type, "<clinit>()V").isPresent()) {
+            var _ = valuesOf(export, type);
+            try {
+                var _ = Class.forName(type.getName(), true, type.getClassLoader());
+            } catch (ClassNotFoundException | LinkageError e) {
+                throw new UnsupportedCodeException(
+                        "its initializer throws " + Throwables.getRootCause(e));
+            }
+        }
+    }
+
+    private Map<String, Term> valuesOf(Program program, Class<?> owner) {
         var id = List.<Object>of(program, owner);
         if (!valuesByClass.containsKey(id)) {
             if (!initializing.add(id)) {
                 throw new UnsupportedCodeException(
-                        "the constant %s is read while its class is initialized"
-                                .formatted(field.getName()));
+                        "a constant of %s is read while that class is initialized"
+                                .formatted(owner.getSimpleName()));
             }
             try {
                 var values =
@@ -97,9 +123,7 @@ final class Constants {
                 initializing.remove(id);
             }
         }
-        return Objects.requireNonNull(valuesByClass.get(id))
-                .get()
-                .getOrDefault(field.getName(), Term.NULL);
+        return Objects.requireNonNull(valuesByClass.get(id)).get();
     }
 
     private Map<String, Term> initialize(Program program, Class<?> owner) {

@@ -5,6 +5,7 @@ import dev.ironwright.protocols.generator.internal.equivalence.Operator.Componen
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,9 @@ final class Context {
 
     /// The signatures of the methods that were called without knowing the receiver's class.
     final Set<String> virtualCalls = new HashSet<>();
+
+    /// The export's classes whose code has run, in order.
+    final Set<Class<?>> usedClasses = new LinkedHashSet<>();
 
     final Set<String> wrappingOperations = new TreeSet<>();
     final Set<String> assumptions = new TreeSet<>();

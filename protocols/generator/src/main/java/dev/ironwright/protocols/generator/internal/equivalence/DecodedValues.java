@@ -1,6 +1,8 @@
 package dev.ironwright.protocols.generator.internal.equivalence;
 
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Call;
+import dev.ironwright.protocols.generator.internal.equivalence.Operator.Component;
+import dev.ironwright.protocols.generator.internal.equivalence.Operator.Input;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Instance;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Tag;
 import dev.ironwright.protocols.generator.internal.equivalence.Path.Then;
@@ -20,6 +22,7 @@ final class DecodedValues {
             Pattern.compile(
                     "(?:java\\.util\\.Tree(Set|Map)\\.<init>|com\\.google\\.common\\.collect\\.Immutable(?:Sorted)?(List|Set|Map)\\.copyOf)");
 
+    private static final Pattern SORTED = Pattern.compile("Sorted|Navigable|Tree");
     private static final Call SAVED = new Call("save", "");
     private static final Call NULLABLE = new Call("ofNullable", "");
     private static final Call IS_EMPTY = new Call("isEmpty", "");
@@ -36,10 +39,24 @@ final class DecodedValues {
     }
 
     void noteContainer(Term value, String kind) {
-        if (!kinds.getOrDefault(value, kind).equals(kind)) {
-            throw new UnsupportedCodeException("it writes one collection in two ways");
+        boolean dropsDuplicates = kind.equals("set") && !value.descriptor().matches("|.*Set;");
+        if (dropsDuplicates || !kinds.getOrDefault(value, kind).equals(kind)) {
+            throw new UnsupportedCodeException("it writes a collection as one of another kind");
         }
         kinds.put(value, kind);
+    }
+
+    /// Returns true for the null check of a part of the value, and for a cast that erasure needs.
+    static boolean passesForValidValues(Term check) {
+        if (check.is(Tag.CAST)) {
+            return check.get(0)
+                    .get(1)
+                    .descriptor()
+                    .matches("|Ljava\\.lang\\.\\w+;|Lapi\\.Message;");
+        }
+        return check.is(Tag.NON_NULL)
+                && (check.get(0).operator instanceof Input
+                        || check.get(0).operator instanceof Component);
     }
 
     static boolean isKnownNonEmpty(Path path, Term map) {
@@ -93,7 +110,10 @@ final class DecodedValues {
         var conversion = CONVERSION.matcher(name);
         if (conversion.matches()) {
             var kind = Objects.requireNonNullElse(conversion.group(1), conversion.group(2));
-            return Optional.of(first).filter(_ -> kind.equalsIgnoreCase(kinds.get(first)));
+            boolean maySort =
+                    !SORTED.matcher(name).find() || SORTED.matcher(first.descriptor()).find();
+            return Optional.of(first)
+                    .filter(_ -> maySort && kind.equalsIgnoreCase(kinds.get(first)));
         }
         if (isOwn && name.endsWith(".restored") && first.is(SAVED)) {
             context.assumptions.add(

@@ -6,6 +6,7 @@ import dev.ironwright.protocols.generator.internal.equivalence.Path.Then;
 
 import java.lang.classfile.Opcode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,6 +58,9 @@ final class Effects {
                             ? interpreter.lambdas.escape(path, argument, captures)
                             : interpreter.lambdas.stored(path, argument));
             if (type.descriptorString().endsWith("Stream;")) {
+                if (Collections.frequency(arguments, argument) > 1) {
+                    throw Lambdas.spentValue();
+                }
                 path.spend(argument::equals);
             }
         }

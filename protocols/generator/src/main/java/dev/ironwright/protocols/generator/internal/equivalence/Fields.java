@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.internal.equivalence;
 
+import dev.ironwright.protocols.generator.internal.equivalence.Operator.Closure;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Component;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Tag;
 import dev.ironwright.protocols.generator.internal.equivalence.Path.Then;
@@ -114,6 +115,12 @@ final class Fields {
             if (path.depth > 0) {
                 throw new UnsupportedCodeException(
                         "a lambda or an assertion assigns the field " + field.getName());
+            }
+            // Any method could later use a lambda or an outbox that such a field holds.
+            boolean isOutboxField = interpreter.program.name(field.getType()).equals("api.Outbox");
+            if (!isOutboxField
+                    && value.holds(it -> it.operator instanceof Closure || it.is(Tag.OUTBOX))) {
+                var _ = interpreter.lambdas.stored(path, value);
             }
             // The tree of an earlier lambda has the old value of the field.
             path.spend(it ->

@@ -33,8 +33,11 @@ final class Frame {
     /// The index at which the execution of an assertion ends, or -1.
     int end = -1;
 
-    /// The number of the path's checks when the stack was last empty.
+    /// The size of the path's log of checks when the stack was last empty.
     int checksBeforeExpression;
+
+    /// The same for each move of the current expression, when it was complete.
+    final Map<Term, Integer> checksBeforeMoveWasComplete = new HashMap<>();
 
     Frame(MethodCode code, Then then) {
         this.code = code;
@@ -49,6 +52,7 @@ final class Frame {
         copy.next = next;
         copy.end = end;
         copy.checksBeforeExpression = checksBeforeExpression;
+        copy.checksBeforeMoveWasComplete.putAll(checksBeforeMoveWasComplete);
         return copy;
     }
 

@@ -93,8 +93,9 @@ final class ImmutableCopies {
     /// and bounds have none.
     private static boolean hasNoNull(Term elements) {
         if (elements.operator instanceof Input || elements.operator instanceof Component) {
-            return !elements.contains(
-                    it -> !(it.operator instanceof Input || it.operator instanceof Component));
+            return elements.operator instanceof Input input
+                    ? input.name().matches("(self|in|bounds|action)(\\..*)?")
+                    : hasNoNull(elements.get(0)) && !(elements.get(0).operator instanceof Call);
         }
         if (!(elements.operator instanceof Call call) || call.body().isPresent()) {
             return false;

@@ -79,6 +79,9 @@ final class Interpreter {
 
     /// Runs a method. The receiver, if any, is the first argument.
     Term enter(Path path, MethodCode code, List<Term> arguments, Then then) {
+        if (program.equals(context.correspondence.export)) {
+            context.usedClasses.add(code.owner);
+        }
         var frame = new Frame(code, then);
         int slot = 0;
         for (int i = 0; i < arguments.size(); i++) {
@@ -157,7 +160,11 @@ final class Interpreter {
             throw new UnsupportedCodeException("it has too many paths");
         }
         if (frame.stack.isEmpty()) {
-            frame.checksBeforeExpression = path.checks.size();
+            frame.checksBeforeExpression = path.checkLog.size();
+            frame.checksBeforeMoveWasComplete.clear();
+        } else if (Outcomes.isMove(frame.stack.getLast())) {
+            frame.checksBeforeMoveWasComplete.putIfAbsent(
+                    frame.stack.getLast(), path.checkLog.size());
         }
         var instruction = frame.code.instructions.get(frame.next++);
         switch (instruction) {

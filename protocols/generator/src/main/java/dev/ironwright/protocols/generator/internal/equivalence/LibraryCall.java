@@ -234,7 +234,9 @@ record LibraryCall(Interpreter interpreter, String owner, Target target, List<Te
         if (effect == Effect.READS
                 && interpreter.mode != Interpreter.Mode.ORDERED
                 && LibraryTable.isTotal(name)
-                && !first().mayBeLocal()) {
+                && !first().mayBeLocal()
+                && (!target.name().startsWith("contains")
+                        || Branches.isNeverNull(arguments.getLast()))) {
             return applyTotal(
                     path,
                     new Call(isVirtual ? "library." + target.name() : name, descriptor),
@@ -260,6 +262,20 @@ record LibraryCall(Interpreter interpreter, String owner, Target target, List<Te
         values.forEach(it -> operands.add(interpreter.lambdas.stored(path, it)));
         operands.addFirst(path.heapOf(operands));
         Next apply = next -> then.with(next, Term.of(function, operands));
+        if (target.name().equals("isEmpty")) {
+            var amount =
+                    owner.equals("java.util.Optional")
+                            ? new Call("library.isPresent", "()Z")
+                            : new Call("library.size", "()I");
+            var isEmpty = Term.equal(Term.of(amount, operands), Term.FALSE);
+            apply =
+                    next ->
+                            interpreter.branches.branch(
+                                    next,
+                                    isEmpty,
+                                    yes -> then.with(yes, Term.TRUE),
+                                    no -> then.with(no, Term.FALSE));
+        }
         return target.hasReceiver()
                 ? interpreter.branches.dereference(path, first(), apply)
                 : apply.on(path);

@@ -72,10 +72,10 @@ final class LibraryTable {
                             + "|java\\.util\\.(BitSet|\\w*Iterator[^.]*|Spliterator|stream\\.(StreamSupport|\\w*Stream\\$Builder)))\\.[^.]+"
                             + "|java\\.lang\\.(System\\.arraycopy|String\\.getChars)");
 
-    /// The methods that only read, and throw only if their receiver is null.
+    /// The methods that only read, and throw only if their receiver or an argument is null.
     private static final Pattern TOTAL =
             Pattern.compile(
-                    "java\\.util\\.(\\w*(Collection|List|Set|Map)\\.(size|isEmpty)|Optional\\.is(Present|Empty))"
+                    "java\\.util\\.(\\w*(Collection|List|Set|Map)\\.(size|isEmpty|contains|containsKey)|Optional\\.is(Present|Empty))"
                         + "|java\\.lang\\.(Math\\.(min|max)|Enum\\.ordinal)"
                         + "|api\\.(Local\\.(self|index|role|peers|hosts)|HostId\\.(index|role|equals)|Inbox\\.(size|isEmpty))");
 

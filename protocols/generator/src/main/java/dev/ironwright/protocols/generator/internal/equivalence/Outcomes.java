@@ -1,5 +1,6 @@
 package dev.ironwright.protocols.generator.internal.equivalence;
 
+import dev.ironwright.protocols.generator.internal.equivalence.Operator.Call;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Closure;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Component;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Instance;
@@ -30,6 +31,8 @@ final class Outcomes {
             new Component(PREFIX + "Skip", "reason", "Ljava.lang.String;");
     private static final Instance MOVE = new Instance(PREFIX + "Move", List.of(NEXT, SENT));
     private static final Instance ONE_OF = new Instance(PREFIX + "OneOf", List.of(MOVES));
+    private static final Term CHOOSES_FIRST =
+            Term.equal(Term.of(Tag.CHOICE, Term.number(2)), Term.FALSE);
     private static final Term NO_CHOICE = Term.input("api.Choice.NONE", "Lapi.Choice;");
     private static final Pattern OWNERS =
             Pattern.compile("api\\.(Rule|Outcome.*|Outbox|Step.*|Choice|Packet)");
@@ -59,14 +62,13 @@ final class Outcomes {
         var alternatives = outcome.component(MOVES);
         Next chooses =
                 oneOf -> {
-                    var unused = oneOf.checksOfAlternatives.getOrDefault(alternatives, List.of());
                     Then moves =
                             (chosen, move) ->
                                     demands.move(
                                             chosen,
                                             move.component(NEXT),
                                             move.component(SENT),
-                                            unused);
+                                            unusedChecks(chosen, alternatives));
                     return interpreter.branches.branch(
                             oneOf,
                             Term.equal(count(alternatives), Term.FALSE),
@@ -82,6 +84,27 @@ final class Outcomes {
         Next ifStay = next -> ifKind(next, outcome, "Stay", demands::stay, ifOneOf);
         return interpreter.branches.dereference(
                 path, outcome, next -> ifKind(next, outcome, "Skip", demands::skip, ifStay));
+    }
+
+    /// Returns the checks that only the alternative which was not chosen has made.
+    private static List<Term> unusedChecks(Path path, Term alternatives) {
+        var limits = path.checksOfAlternatives.get(alternatives);
+        if (limits == null) {
+            return List.of();
+        }
+        int other = path.facts.getOrDefault(CHOOSES_FIRST, false) ? 1 : 0;
+        var needed = new ArrayList<>(path.checkLog);
+        var ofOther = needed.subList(limits.get(other), limits.get(other + 1));
+        var unused = new ArrayList<>(ofOther);
+        ofOther.clear();
+        unused.removeAll(needed);
+        return unused.stream().distinct().toList();
+    }
+
+    static boolean isMove(Term value) {
+        return value.is(MOVE)
+                || (value.operator instanceof Call it
+                        && it.descriptor().endsWith(PREFIX + "Move;"));
     }
 
     private Term ifKind(Path path, Term outcome, String kind, Next yes, Next no) {
@@ -107,10 +130,10 @@ final class Outcomes {
         if (!alternatives.is(Tag.EITHER)) {
             return asMove.with(path, Term.of(Tag.CHOSEN_MOVE, alternatives));
         }
-        var isFirst = Term.equal(Term.of(Tag.CHOICE, count(alternatives)), Term.FALSE);
+
         return interpreter.branches.branch(
                 path,
-                isFirst,
+                CHOOSES_FIRST,
                 first -> asMove.with(first, alternatives.get(0)),
                 second -> asMove.with(second, alternatives.get(1)));
     }
@@ -254,7 +277,7 @@ final class Outcomes {
                             target.name(),
                             values,
                             (next, more) -> then.with(send(next, more), Term.NULL));
-            case "Choice.among" -> then.with(path, among(path, receiver, values.getFirst()));
+            case "Choice.among" -> among(path, receiver, values.getFirst(), then);
             default -> readComponent(path, call, member, then);
         };
     }
@@ -266,9 +289,14 @@ final class Outcomes {
                     path, moves, next -> then.with(next, Term.of(ONE_OF, moves)));
         }
         var either = Term.of(Tag.EITHER, values);
-        int earlierChecks =
-                path.frames.isEmpty() ? path.checks.size() : path.top().checksBeforeExpression;
-        path.checksOfAlternatives.put(either, path.checks.stream().skip(earlierChecks).toList());
+        if (!path.frames.isEmpty()) {
+            int start = path.top().checksBeforeExpression;
+
+            Optional.ofNullable(path.top().checksBeforeMoveWasComplete.get(values.getFirst()))
+                    .ifPresent(middle ->
+                            path.checksOfAlternatives.put(
+                                    either, List.of(start, middle, path.checkLog.size())));
+        }
         return then.with(path, Term.of(ONE_OF, either));
     }
 
@@ -286,7 +314,7 @@ final class Outcomes {
                 path, many, next -> then.with(next, Term.of(Tag.SENDS, many)));
     }
 
-    private Term among(Path path, Term choice, Term count) {
+    private Term among(Path path, Term choice, Term count, Then then) {
         boolean isAssumedUnreachable =
                 choice.equals(NO_CHOICE)
                         && lacksChoice
@@ -301,7 +329,16 @@ final class Outcomes {
             throw new UnsupportedCodeException("it may choose twice");
         }
         path.hasChosen = true;
-        return Term.of(Tag.CHOICE, count);
+        if (!count.is(Tag.MOVE_COUNT) && !count.equals(Term.number(2))) {
+            throw new UnsupportedCodeException("it chooses among something other than moves");
+        }
+        var branches = interpreter.branches;
+        var index = Term.of(Tag.CHOICE, count);
+        return branches.branch(
+                path,
+                Term.equal(count, Term.FALSE),
+                none -> branches.raise(none, index),
+                some -> then.with(some, index));
     }
 
     private Term readComponent(Path path, LibraryCall call, String member, Then then) {

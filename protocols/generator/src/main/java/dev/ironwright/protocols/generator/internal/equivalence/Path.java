@@ -43,14 +43,18 @@ final class Path {
     /// The operations that would have thrown if they had failed, in order.
     final Set<Term> checks = new LinkedHashSet<>();
 
+    /// The same, with repetitions.
+    final List<Term> checkLog = new ArrayList<>();
+
     /// The values that are enum constants or classes, so that `==` compares their meaning.
     final Set<Term> uniqueValues = new HashSet<>();
 
     /// The streams and comparators that hold a lambda which reads the host or writes.
     final Map<Term, Lambdas.Captures> lazyValues = new HashMap<>();
 
-    /// For the alternatives of a `oneOf`, the checks that were made to compute them.
-    final Map<Term, List<Term>> checksOfAlternatives = new HashMap<>();
+    /// For the alternatives of a `oneOf`, the indexes in [#checkLog] at which the first starts, the
+    /// second starts and the second ends.
+    final Map<Term, List<Integer>> checksOfAlternatives = new HashMap<>();
 
     /// The history of all allocations and writes.
     Term heap = Term.INITIAL_HEAP;
@@ -76,6 +80,7 @@ final class Path {
         frames.forEach(it -> copy.frames.add(it.copy(it.then)));
         copy.facts.putAll(facts);
         copy.checks.addAll(checks);
+        copy.checkLog.addAll(checkLog);
         copy.checksOfAlternatives.putAll(checksOfAlternatives);
         copy.heap = heap;
         copy.hasWrittenShared = hasWrittenShared;

@@ -3,6 +3,7 @@ package dev.ironwright.protocols.generator.internal.equivalence;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof.Gap;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof.Kind;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof.Obligation;
+import dev.ironwright.protocols.generator.internal.equivalence.Operator.Call;
 import dev.ironwright.protocols.generator.internal.equivalence.Operator.Tag;
 import dev.ironwright.protocols.generator.internal.equivalence.Path.Then;
 
@@ -109,6 +110,7 @@ record RoleProof(Context context, TreeComparison comparison, HostClass host) {
                 (path, self) -> {
                     var adapter = createAdapter(path, adapterClass, host.create(path, self));
                     var hostField = Path.field(adapter, "host");
+                    int earlierChecks = path.checks.size();
                     Then compare =
                             (last, result) -> {
                                 var rebuilt = last.fields.getOrDefault(hostField, Term.NULL);
@@ -116,7 +118,10 @@ record RoleProof(Context context, TreeComparison comparison, HostClass host) {
                                         host.hasDependencies(last, rebuilt)
                                                 && host.stateOf(last, rebuilt)
                                                         .equals(host.split(self))
-                                                && last.sent.equals(Term.NO_SENDS);
+                                                && last.sent.equals(Term.NO_SENDS)
+                                                && last.checks.stream()
+                                                        .skip(earlierChecks)
+                                                        .allMatch(RoleProof::concernsInbox);
                                 return isSame && result.equals(Term.TRUE) ? Term.TRUE : Term.FALSE;
                             };
                     Then restore =
@@ -138,8 +143,15 @@ record RoleProof(Context context, TreeComparison comparison, HostClass host) {
                 };
         var tree = ofModel.anyValue(new Path(), host.state, "self", rollsBack);
         return tree.leaves().anyMatch(Term.FALSE::equals)
-                ? Gap.of("the rebuilt host differs from the saved one")
+                ? Gap.of("the rebuilt host differs from the saved one, or rebuilding can throw")
                 : Optional.empty();
+    }
+
+    /// Returns true for a call by which the adapter saves or restores the packets that it keeps.
+    private static boolean concernsInbox(Term check) {
+        return check.operator instanceof Call it
+                && (it.name().equals("api.Received.<init>")
+                        || it.equals(new Call("kept", "()Lapi.Received$Kept;")));
     }
 
     private Term createAdapter(Path path, Class<?> adapterClass, Term hostObject) {

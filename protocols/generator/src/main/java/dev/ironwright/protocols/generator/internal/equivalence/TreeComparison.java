@@ -78,7 +78,8 @@ final class TreeComparison {
             return Gap.of("it modifies an object that two equal calls may have returned");
         }
         var literal = new Walk(host.valueNames(), Optional.empty()).run(model, export);
-        if (literal.isEmpty() || solver.isEmpty()) {
+        // The solver could equate two calls that return different mutable objects.
+        if (literal.isEmpty() || solver.isEmpty() || ofModel.effects.writesShared) {
             return literal;
         }
         context.assumptions.add(ArithmeticQuery.ASSUMPTION);
@@ -143,6 +144,7 @@ final class TreeComparison {
 
         /// Records a difference, unless the solver shows that it cannot occur.
         private void settle(Term model, Term export, String difference) {
+            var prefix = "cannot exclude that ";
             if (solver.isPresent() && ++queryCount <= MAX_QUERIES) {
                 var query = new ArithmeticQuery(facts, model, export);
                 var answer = solver.get().solve(query.script());
@@ -150,6 +152,7 @@ final class TreeComparison {
                     return;
                 }
                 examples.add(query.inputsIn(answer));
+                prefix = answer.values().isEmpty() ? "the solver gave up on whether " : prefix;
             }
             var conditions =
                     facts.reversed().entrySet().stream()
@@ -158,9 +161,11 @@ final class TreeComparison {
                             .distinct()
                             .toList();
             reasons.add(
-                    conditions.isEmpty()
-                            ? difference
-                            : difference + ", if " + String.join(" and ", conditions.reversed()));
+                    prefix
+                            + difference
+                            + (conditions.isEmpty()
+                                    ? ""
+                                    : ", if " + String.join(" and ", conditions.reversed())));
         }
 
         private Optional<String> difference(Term model, Term export) {

@@ -1,6 +1,5 @@
-package dev.ironwright.protocols.generator.internal;
+package dev.ironwright.protocols.generator;
 
-import dev.ironwright.protocols.generator.GeneratedProject;
 import dev.ironwright.protocols.generator.compile.InMemory;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProof;
 import dev.ironwright.protocols.generator.internal.equivalence.CodeProver;
@@ -10,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /// A generated project with the proof that its hosts equal the model.
+///
+/// For internal use; this type is not public API.
 ///
 /// @param warnings the warnings about the model's source code
 public record ProvedProject(GeneratedProject project, List<String> warnings, CodeProof proof) {
