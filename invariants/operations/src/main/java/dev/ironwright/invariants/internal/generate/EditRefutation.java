@@ -67,6 +67,7 @@ final class EditRefutation {
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<Map<String, Long>> examples = new ArrayList<>();
     private final List<Long> numbers = new ArrayList<>(BOUNDARIES);
+    private final ObservedRelations relations = new ObservedRelations();
     private final List<List<Cell>> stepsByAction = new ArrayList<>();
 
     EditRefutation(Instance checked, Target edited, Target generated, Control control) {
@@ -103,6 +104,7 @@ final class EditRefutation {
             if (edited.methods().containsKey(name)
                     && (proof.obstacleOf(name).isPresent() || !proof.provesCodec())) {
                 byAction.computeIfAbsent(name, _ -> new ArrayList<>()).add(step);
+                relations.add(step);
             }
         }
         for (var all : byAction.values()) {
@@ -172,8 +174,8 @@ final class EditRefutation {
                     StepVariation.ofNumbers(
                             (_, value) -> random.nextInt(3) == 0 ? value + number : value);
             case 2 ->
-                    StepVariation.ofNumbers(
-                            (_, value) -> random.nextInt(3) == 0 ? pick(numbers) : value);
+                    StepVariation.ofNumbers((_, value) ->
+                            random.nextInt(3) == 0 ? number + random.nextInt(-1, 2) : value);
             default -> StepVariation.ofNumbers((_, value) -> value + random.nextInt(3));
         };
     }
@@ -225,7 +227,7 @@ final class EditRefutation {
             Instance instance, Cell recorded, StepVariation variation) {
         return attempt(() -> {
             var inputs = variation.applyTo(recorded);
-            if (violatesInvariant(inputs)) {
+            if (!relations.allow(inputs) || violatesInvariant(inputs)) {
                 return Optional.empty();
             }
             Outcome<?> outcome;

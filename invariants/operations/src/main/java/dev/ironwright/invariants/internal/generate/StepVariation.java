@@ -25,26 +25,26 @@ import java.util.function.Predicate;
 /// @param replacement returns the replacement of a part, if any, given a path such as `self.term`
 record StepVariation(BiFunction<String, Object, Optional<Object>> replacement) {
 
-    /// Sets the numbers and Booleans that an example names.
+    /// Sets the numbers that an example names.
     static StepVariation assigning(Map<String, Long> example) {
-        var numbers = ofNumbers(example::getOrDefault);
-        return new StepVariation((path, value) ->
-                value instanceof Boolean && example.containsKey(path)
-                        ? Optional.of(example.get(path) != 0)
-                        : numbers.replacement.apply(path, value));
+        return ofNumbers(example::getOrDefault);
     }
 
-    /// Changes each `int` and `long`, unless the result does not fit.
+    /// Changes each `int` and `long`, unless the result does not fit or would be the first
+    /// negative value.
     static StepVariation ofNumbers(BiFunction<String, Long, Long> change) {
-        return new StepVariation((path, value) ->
-                switch (value) {
-                    case Long it -> Optional.of(change.apply(path, it));
-                    case Integer it -> {
-                        long changed = change.apply(path, (long) it);
-                        yield Optional.of(changed == (int) changed ? (int) changed : it);
-                    }
-                    default -> Optional.empty();
-                });
+        return new StepVariation((path, value) -> {
+            if (!(value instanceof Integer || value instanceof Long)) {
+                return Optional.empty();
+            }
+            long old = ((Number) value).longValue();
+            long changed = change.apply(path, old);
+            if (changed < Math.min(old, 0)
+                    || (value instanceof Integer && changed != (int) changed)) {
+                return Optional.of(value);
+            }
+            return value instanceof Integer ? Optional.of((int) changed) : Optional.of(changed);
+        });
     }
 
     /// Makes these hosts the members of each set of their role, and the senders in each inbox.
