@@ -2,7 +2,6 @@ package dev.ironwright.invariants.internal.generate;
 
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
-import com.google.common.base.Strings;
 import com.google.common.collect.Multimaps;
 
 import dev.ironwright.explorer.Report;
@@ -41,9 +40,6 @@ import java.util.Optional;
 
 /// Builds the report of code generation: the model's verdict, and whether the code matches it.
 final class GenerationDocument {
-
-    /// The number of characters to show on each side of a difference.
-    private static final int EXCERPT_RADIUS = 36;
 
     private final DocumentBuilder out = new DocumentBuilder();
     private final List<Sentence> warnings = new ArrayList<>();
@@ -156,10 +152,13 @@ final class GenerationDocument {
         code().proof().unproved().stream()
                 .limit(1)
                 .forEach(it -> out.addText("Not proved: " + it.describeGap() + "."));
-        addMismatches(
-                List.of(
-                        new Conformance.Mismatch(
-                                difference.where(), difference.expected(), difference.got())));
+        differences()
+                .addMismatches(
+                        List.of(
+                                new Conformance.Mismatch(
+                                        difference.where(),
+                                        difference.expected(),
+                                        difference.got())));
         out.addText(
                 "If no execution has these inputs, add an invariant about one host or packet that"
                         + " excludes them.");
@@ -344,6 +343,12 @@ final class GenerationDocument {
                                 : verdictSentence.severity(),
                         "Code matches: ",
                         text + caveat + remedy);
+        return buildResult(
+                Status.WRITTEN, conclusion(match, verdictSentence).toArray(Sentence[]::new));
+    }
+
+    private List<Sentence> conclusion(Sentence match, Sentence verdictSentence) {
+        boolean isViolated = isViolated();
         var conclusion = new ArrayList<>(List.of(match, verdictSentence));
         // A failure or doubt stays last, where both front ends show the verdict.
         boolean isInDoubt = !verification.orElseThrow().doubts().isEmpty();
@@ -355,7 +360,11 @@ final class GenerationDocument {
                 isQualified ? Sentence.caution(summary.openingWords(), summary.text()) : summary);
         missingServer.ifPresent(
                 it -> conclusion.add(isViolated || isInDoubt ? 1 : conclusion.size(), it));
-        return buildResult(Status.WRITTEN, conclusion.toArray(Sentence[]::new));
+        return conclusion;
+    }
+
+    private DifferenceSection differences() {
+        return new DifferenceSection(out, editedFiles);
     }
 
     private void addSearchGaps() {
@@ -372,7 +381,7 @@ final class GenerationDocument {
     /// @param constantComparisons the places where the model applies `==` or `!=` to a constant
     GenerationResult mismatchResult(
             Conformance.Different mismatches, List<String> constantComparisons) {
-        addMismatches(mismatches.first());
+        differences().addMismatches(mismatches.first());
         if (!constantComparisons.isEmpty()) {
             out.addText(
                     "Possible cause: == and != compare a constant by identity in the model, but by"
@@ -388,41 +397,6 @@ final class GenerationDocument {
                                 formatCount(mismatches.counts().cells(), "host step")));
     }
 
-    private void addMismatches(List<Conformance.Mismatch> mismatches) {
-        for (var mismatch : mismatches) {
-            out.addText(Severity.BAD, 1, "Step: " + mismatch.where());
-            out.addDetail("model:     " + mismatch.expected());
-            out.addDetail((editedFiles.isEmpty() ? "generated: " : "the code:  ") + mismatch.got());
-        }
-        mismatches.stream().findFirst().ifPresent(this::addFirstDifference);
-        addEditedSources();
-    }
-
-    private void addEditedSources() {
-        var paths = Values.filter(editedFiles.paths(), path -> path.endsWith(".java"));
-        if (!paths.isEmpty()) {
-            out.addText("Correct your edits, or move a file away to have it regenerated:");
-            paths.forEach(out::addCode);
-        }
-    }
-
-    /// Locates the difference between outcomes that are too long to compare by eye.
-    private void addFirstDifference(Conformance.Mismatch mismatch) {
-        int offset = Strings.commonPrefix(mismatch.expected(), mismatch.got()).length();
-        if (offset > 2 * EXCERPT_RADIUS) {
-            out.addText("The first difference, in the model and in the code:");
-            out.addCode(excerpt(mismatch.expected(), offset));
-            out.addCode(excerpt(mismatch.got(), offset));
-        }
-    }
-
-    private static String excerpt(String text, int offset) {
-        int end = Math.min(text.length(), offset + EXCERPT_RADIUS);
-        return "…"
-                + text.substring(offset - EXCERPT_RADIUS, end)
-                + (end < text.length() ? "…" : "");
-    }
-
     GenerationResult uncompilableResult(List<String> compileErrors) {
         compileErrors.forEach(out::addCode);
         if (!edits.updatedTexts().isEmpty()) {
@@ -430,7 +404,7 @@ final class GenerationDocument {
                     "These errors refer to the merge of your edits with an upgrade, which was not"
                             + " written.");
         }
-        addEditedSources();
+        differences().addEditedSources();
         return rejectedResult(
                 "Does not compile: ",
                 editedFiles.isEmpty() ? "this is a bug in the generator; " : "");

@@ -61,7 +61,7 @@ sealed interface Operator {
         /// The hash code orders terms, so it must be the same in every run.
         @Override
         public int hashCode() {
-            return 2 * opcode.ordinal() + (isChecked ? 1 : 0);
+            return 2 * opcode.bytecode() + (isChecked ? 1 : 0);
         }
 
         @Override

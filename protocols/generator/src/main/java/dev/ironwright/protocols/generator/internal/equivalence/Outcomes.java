@@ -44,6 +44,8 @@ final class Outcomes {
 
         Term stay(Path path);
 
+        /// Demands a state and sends.
+        ///
         /// @param unusedChecks the checks that a host may omit, as it evaluates one alternative
         Term move(Path path, Term next, Term sent, List<Term> unusedChecks);
     }
@@ -231,10 +233,7 @@ final class Outcomes {
         return switch (member) {
             case "Step.taken", "new Taken" -> then.with(path, Term.of(Tag.TAKEN));
             case "Step.skipped", "new Skipped" -> then.with(path, Term.of(Tag.SKIPPED));
-            case String it
-                    when it.equals("Step.wasTaken")
-                            && (receiver.is(Tag.TAKEN) || receiver.is(Tag.SKIPPED)) ->
-                    then.with(path, receiver.is(Tag.TAKEN) ? Term.TRUE : Term.FALSE);
+            case "Step.wasTaken" -> then.with(path, wasTaken(receiver));
             case "Rule.skip", "Outcome.skip", "new Skip" ->
                     then.with(
                             path, Term.of(new Instance(PREFIX + "Skip", List.of(REASON)), values));
@@ -258,18 +257,8 @@ final class Outcomes {
             case "Move.shared" ->
                     then.with(
                             path, Term.nonNullInput("no shared variables", "Ljava.util.Optional;"));
-            case "Move.send", "Move.broadcast", "Move.sendAll" -> {
-                Then append =
-                        (next, more) ->
-                                then.with(
-                                        next,
-                                        Term.of(
-                                                MOVE,
-                                                receiver.component(NEXT),
-                                                receiver.component(SENT).followedBy(more)));
-                yield interpreter.branches.dereference(
-                        path, receiver, next -> sends(next, target.name(), values, append));
-            }
+            case "Move.send", "Move.broadcast", "Move.sendAll" ->
+                    extendMove(path, receiver, target.name(), values, then);
             case String it
                     when it.matches("Outbox\\.(send|broadcast)") && receiver.is(Tag.OUTBOX) ->
                     sends(
@@ -280,6 +269,26 @@ final class Outcomes {
             case "Choice.among" -> among(path, receiver, values.getFirst(), then);
             default -> readComponent(path, call, member, then);
         };
+    }
+
+    private static Term wasTaken(Term step) {
+        if (!step.is(Tag.TAKEN) && !step.is(Tag.SKIPPED)) {
+            throw new UnsupportedCodeException("it examines an unknown step");
+        }
+        return step.is(Tag.TAKEN) ? Term.TRUE : Term.FALSE;
+    }
+
+    private Term extendMove(Path path, Term move, String method, List<Term> values, Then then) {
+        Then append =
+                (next, more) ->
+                        then.with(
+                                next,
+                                Term.of(
+                                        MOVE,
+                                        move.component(NEXT),
+                                        move.component(SENT).followedBy(more)));
+        return interpreter.branches.dereference(
+                path, move, next -> sends(next, method, values, append));
     }
 
     private Term oneOf(Path path, List<Term> values, Then then) {
