@@ -105,7 +105,7 @@ public final class ExportSummary {
 
     /// Exports a model in memory, and returns the verdict on its hosts.
     ///
-    /// @throws GenerationException if the model cannot be exported
+    /// @throws dev.ironwright.protocols.generator.GenerationException if it has no export
     public static CodeVerdict proveHosts(Loaded model) {
         return CodeVerdict.of(Generator.generateWithProof(model, ExportNames.DEFAULT).proof());
     }
