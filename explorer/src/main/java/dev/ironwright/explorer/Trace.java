@@ -36,4 +36,9 @@ public record Trace(GlobalState initial, List<Transition> transitions) {
                 initial,
                 AppendOnlyList.<Transition>copyOf(transitions).withAppended(nextTransition));
     }
+
+    /// Returns the state after the given number of steps.
+    public GlobalState stateAt(int index) {
+        return index == 0 ? initial : transitions.get(index - 1).after();
+    }
 }

@@ -16,6 +16,7 @@ import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.internal.code.GeneratedImplementation;
 import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explainer;
+import dev.ironwright.invariants.report.explain.Provenance;
 import dev.ironwright.protocols.generator.Generator;
 import dev.ironwright.protocols.history.Linearizable;
 import dev.ironwright.protocols.loader.Library;
@@ -98,9 +99,19 @@ class ExplanationCoverageTest {
         for (var transition : trace.transitions()) {
             assertEquals(
                     !(transition.step() instanceof Step.Environmental),
-                    explainer.explainStep(instance, before, transition).isPresent(),
+                    explainer
+                            .explainStep(instance, new Trace(before, List.of(transition)), 1)
+                            .isPresent(),
                     transition.step()::toString);
             before = transition.after();
+        }
+        var provenance =
+                new Provenance(instance, trace, failure -> Assertions.fail(loaded.name(), failure));
+        for (int i = 1; i < trace.length(); i++) {
+            var values = provenance.conditionsOf(i).all();
+            assertTrue(
+                    values.stream().allMatch(it -> provenance.valueAt(it).isPresent()),
+                    values::toString);
         }
         report.goals()
                 .forEach((goal, path) ->

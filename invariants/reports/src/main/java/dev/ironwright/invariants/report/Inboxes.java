@@ -54,6 +54,13 @@ public final class Inboxes {
         return used;
     }
 
+    /// Returns the packet that a step received, or those that it needed from its inbox. Runs model code.
+    public static List<Packet<?>> packetsRead(Instance instance, GlobalState before, Step step) {
+        return step instanceof Step.Taken taken && taken.received().isPresent()
+                ? List.of(taken.received().get())
+                : packetsUsed(instance, before, step, _ -> true);
+    }
+
     /// Returns the outcome of a step with another inbox, or empty if it is disabled or fails.
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static Optional<Outcome<?>> evaluate(

@@ -44,6 +44,7 @@ public final class StepCodeViewModel {
     private final BooleanProperty showsGeneratedCode = new SimpleBooleanProperty(true);
     private final BooleanProperty concealsVariant = new SimpleBooleanProperty();
     private final BooleanProperty isLastState = new SimpleBooleanProperty();
+    private final BooleanProperty runsAction = new SimpleBooleanProperty();
     private Optional<Loaded> loadedModel = Optional.empty();
     private Optional<Explainer> explainer = Optional.empty();
     private ChangedLines changes = ChangedLines.NONE;
@@ -88,6 +89,11 @@ public final class StepCodeViewModel {
 
     ReadOnlyBooleanProperty lastStateProperty() {
         return isLastState;
+    }
+
+    /// False in the initial state, and after a step of the environment.
+    ReadOnlyBooleanProperty runsActionProperty() {
+        return runsAction;
     }
 
     /// Why the model cannot be exported, or an empty text.
@@ -144,13 +150,14 @@ public final class StepCodeViewModel {
                         ? Optional.<Trace.Transition>empty()
                         : Optional.of(trace.transitions().get(stateIndex - 1));
         showStepAgain = () -> showStep(model, trace, stateIndex);
+        runsAction.set(
+                transition.filter(it -> !(it.step() instanceof Step.Environmental)).isPresent());
         isLastState.set(stateIndex == trace.length() - 1);
         var modelExplainer = selectModel(model.loadedModel());
         stepCode.show(locateInModel(model.loadedModel(), transition.map(Trace.Transition::step)));
-        transition.ifPresent(it ->
-                stepCode.explain(() ->
-                        modelExplainer.explainStep(
-                                model.instance(), trace.states().get(stateIndex - 1), it)));
+        transition.ifPresent(_ ->
+                stepCode.explain(
+                        () -> modelExplainer.explainStep(model.instance(), trace, stateIndex)));
         scheduleGeneration();
         generatedCode.select(
                 transition.map(it ->

@@ -11,6 +11,7 @@ import dev.ironwright.protocols.loader.Span;
 import dev.ironwright.protocols.model.Mistake;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// Renders the model's and the generated code of each step, and the claims that a trace violates.
@@ -43,7 +44,8 @@ public final class StepCodeHtml {
         for (var transition : trace.transitions()) {
             panes.add(
                     explainer
-                            .explainStep(summary.instance(), before, transition)
+                            .explainStep(
+                                    summary.instance(), new Trace(before, List.of(transition)), 1)
                             .flatMap(this::explainedCode)
                             .orElseGet(() -> plainCode(transition.step())));
             before = transition.after();

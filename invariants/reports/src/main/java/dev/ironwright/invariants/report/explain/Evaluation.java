@@ -1,8 +1,11 @@
 package dev.ironwright.invariants.report.explain;
 
+import dev.ironwright.invariants.report.flow.ValueLocation;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -19,6 +22,9 @@ final class Evaluation {
 
     /// The formatted values by variable or expression, if the recording was to format them.
     final List<Map.Entry<String, String>> values = new ArrayList<>();
+
+    /// The origins of those values by name, and of a condition's result by its label.
+    final Map<String, List<ValueLocation>> origins = new HashMap<>();
 
     /// The result of a condition, a predicate or a part; null if it has none or threw.
     @Nullable Object result;

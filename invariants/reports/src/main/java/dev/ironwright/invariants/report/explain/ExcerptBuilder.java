@@ -5,8 +5,10 @@ import com.google.common.collect.ListMultimap;
 
 import dev.ironwright.invariants.report.explain.Explanation.Excerpt;
 import dev.ironwright.invariants.report.explain.Explanation.Line;
+import dev.ironwright.invariants.report.explain.Explanation.Link;
 import dev.ironwright.invariants.report.explain.Explanation.Note;
 import dev.ironwright.invariants.report.explain.Explanation.Range;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Span;
 
 import java.util.ArrayList;
@@ -140,16 +142,43 @@ final class ExcerptBuilder {
         if (site.isFrame()) {
             addVariables(evaluation);
         } else if (site.isCondition() && evaluation.result != null) {
-            var operands =
-                    evaluation.children.stream()
-                            .filter(it -> it.site.kind() == Site.Kind.OPERAND)
-                            .flatMap(it -> it.values.stream());
-            notes.add(new Note(site.label(), evaluation.result.toString(), true, join(operands)));
+            notes.add(conditionNote(evaluation));
         } else if (site.kind() == Site.Kind.VALUE) {
             evaluation.values.stream()
                     .filter(it -> !isShownByCondition(it))
-                    .forEach(it -> notes.add(new Note(it.getKey(), it.getValue(), false, "")));
+                    .forEach(it ->
+                            notes.add(
+                                    new Note(
+                                            it.getKey(),
+                                            it.getValue(),
+                                            false,
+                                            "",
+                                            linksOf(evaluation))));
         }
+    }
+
+    private static Note conditionNote(Evaluation condition) {
+        var label = condition.site.label();
+        var result = String.valueOf(condition.result);
+        var operands = Values.filter(condition.children, it -> it.site.kind() == Site.Kind.OPERAND);
+        var detail = join(operands.stream().flatMap(it -> it.values.stream()));
+        var links = new ArrayList<Link>();
+        operands.forEach(it -> links.addAll(linksOf(it)));
+        var origins = condition.origins.getOrDefault(label, List.of());
+        if (!origins.isEmpty()) {
+            links.add(new Link(label + " is " + result, origins));
+        }
+        return new Note(label, result, true, detail, List.copyOf(links));
+    }
+
+    private static List<Link> linksOf(Evaluation evaluation) {
+        return evaluation.values.stream()
+                .map(it ->
+                        new Link(
+                                join(Stream.of(it)),
+                                evaluation.origins.getOrDefault(it.getKey(), List.of())))
+                .filter(it -> !it.origins().isEmpty())
+                .toList();
     }
 
     private void addVariables(Evaluation frame) {
@@ -164,9 +193,9 @@ final class ExcerptBuilder {
                                 ? method.file().text().indexOf('{', method.start())
                                 : frame.site.start());
         if (!variables.isEmpty()) {
-            notesByLine.put(line, new Note("", variables, false, frame.repetition));
+            notesByLine.put(line, new Note("", variables, false, frame.repetition, linksOf(frame)));
         } else if (!frame.repetition.isEmpty()) {
-            notesByLine.put(line, new Note("", frame.repetition, false, ""));
+            notesByLine.put(line, new Note("", frame.repetition, false, "", List.of()));
         }
     }
 

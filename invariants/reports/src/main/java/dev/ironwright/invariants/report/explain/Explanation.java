@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.report.explain;
 
+import dev.ironwright.invariants.report.flow.ValueLocation;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
 
@@ -39,11 +40,18 @@ public record Explanation(List<Excerpt> excerpts) {
     /// The 0-based columns from `start` up to, but excluding, `end`.
     public record Range(int start, int end) {}
 
+    /// A value in a note, with the values from which it was copied or computed.
+    ///
+    /// @param text the name and the value, as the note contains them
+    public record Link(String text, List<ValueLocation> origins) {}
+
     /// The value of an expression, or the variables of a call or an iteration.
     ///
     /// @param expression empty if `value` names the variables itself
     /// @param detail the operands of a condition, or the number of an iteration; may be empty
-    public record Note(String expression, String value, boolean isCondition, String detail) {
+    /// @param links the parts of the text that show values from the trace
+    public record Note(
+            String expression, String value, boolean isCondition, String detail, List<Link> links) {
 
         /// Returns the text that precedes the value.
         public String prefix() {

@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.report.explain;
 
 import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.flow.FlowTracker;
 import dev.ironwright.protocols.Inbox;
 import dev.ironwright.protocols.Local;
 import dev.ironwright.protocols.Message;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -71,7 +73,11 @@ final class Recording {
         parent.children.add(evaluation);
         open.addLast(evaluation);
         for (int i = 0; i < variables.length; i++) {
-            addValue(evaluation, evaluation.site.variables().get(i), variables[i]);
+            var name = evaluation.site.variables().get(i);
+            if (idsToFormat.contains(evaluation.id)) {
+                evaluation.origins.put(name, FlowTracker.originsOfParameter(variables[i]));
+            }
+            addValue(evaluation, name, variables[i]);
         }
         return evaluation;
     }
@@ -86,6 +92,9 @@ final class Recording {
     void end(Evaluation evaluation, @Nullable Object value) {
         end(evaluation);
         evaluation.order = ++clock;
+        if (idsToFormat.contains(evaluation.id)) {
+            evaluation.origins.put(evaluation.site.label(), FlowTracker.originsOfArgument());
+        }
         if (evaluation.site.isCondition() || evaluation.site.kind() == Site.Kind.PART) {
             evaluation.result = value;
         } else {
@@ -124,6 +133,9 @@ final class Recording {
     private static String format(@Nullable Object value) {
         return switch (value) {
             case null -> "null";
+            // Without its tag, a present but empty list would look like an empty `Optional`.
+            case Optional<?> optional when optional.orElse(null) instanceof Collection<?> content ->
+                    "Some(" + ValueText.of(content) + ")";
             case Inbox<?> inbox -> ValueText.of(inbox.packets());
             case Map.Entry<?, ?> entry -> format(entry.getKey()) + ": " + format(entry.getValue());
             case Collection<?> view when ValueShape.of(view) == ValueShape.ATOM ->

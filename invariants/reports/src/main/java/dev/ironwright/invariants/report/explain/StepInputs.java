@@ -1,5 +1,7 @@
 package dev.ironwright.invariants.report.explain;
 
+import com.google.common.collect.Iterables;
+
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
@@ -8,6 +10,7 @@ import dev.ironwright.explorer.tables.InboxReader;
 import dev.ironwright.explorer.tables.StateVectorCodec;
 import dev.ironwright.explorer.tables.Tables;
 import dev.ironwright.invariants.report.Inboxes;
+import dev.ironwright.invariants.report.flow.ValuePath;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
@@ -28,6 +31,7 @@ import dev.ironwright.protocols.model.StepRunner;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -159,5 +163,34 @@ public record StepInputs(Action<?> action, Object state, Object input, Local loc
                         .toList();
         return Set.copyOf(sent).equals(Set.copyOf(move.sent()))
                 && after.hosts().stream().allMatch(it -> it.state().equals(hosts.get(it.id())));
+    }
+
+    /// Returns the alternative that the transition took, in the equal outcome of a model's copy.
+    Optional<Outcome.Move<?>> moveIn(
+            Outcome<?> copy, GlobalState before, Trace.Transition transition) {
+        int index = Iterables.indexOf(moves(), it -> produces(it, before, transition));
+        return switch (copy) {
+            case Outcome.Move<?> move -> Optional.of(move);
+            case Outcome.OneOf<?> choice -> Optional.of(choice.moves().get(index));
+            case Outcome.Skip<?> _, Outcome.Stay<?> _ -> Optional.empty();
+        };
+    }
+
+    /// Returns the states and messages that a move of this step writes.
+    Map<ValuePath, Object> resultsOf(Outcome.Move<?> move, Step step) {
+        var results = new HashMap<ValuePath, Object>();
+        var otherOwner =
+                input instanceof At<?> partner ? partner.id().toString() : ValuePath.SHARED;
+        move.shared().ifPresent(it -> results.put(ValuePath.of(otherOwner), it));
+        if (step instanceof Step.Taken taken) {
+            results.put(ValuePath.of(taken.host().toString()), move.next());
+            for (var send : move.sent()) {
+                var packet = new Packet<>(taken.host(), send.to(), send.message());
+                results.put(ValuePath.of(packet), send.message());
+            }
+        } else {
+            results.put(ValuePath.of(ValuePath.SHARED), move.next());
+        }
+        return results;
     }
 }

@@ -176,7 +176,7 @@ class ExplainerTest {
 
     private static Optional<Explanation> explainStep(Explainer explainer, String action) {
         var trace = traceOf(action);
-        return explainer.explainStep(INSTANCE, trace.initial(), trace.transitions().getFirst());
+        return explainer.explainStep(INSTANCE, trace, 1);
     }
 
     private static Explanation explainClaim(String name) {
@@ -315,7 +315,9 @@ class ExplainerTest {
     void transitionThatTheActionDoesNotProduceIsNotExplained() {
         var trace = traceOf("Start");
         var forged = new Trace.Transition(trace.transitions().getFirst().step(), trace.initial());
-        assertEquals(Optional.empty(), EXPLAINER.explainStep(INSTANCE, trace.initial(), forged));
+        assertEquals(
+                Optional.empty(),
+                EXPLAINER.explainStep(INSTANCE, new Trace(trace.initial(), List.of(forged)), 1));
     }
 
     @Test

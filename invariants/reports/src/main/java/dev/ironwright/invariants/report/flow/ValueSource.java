@@ -1,0 +1,11 @@
+package dev.ironwright.invariants.report.flow;
+
+import java.util.List;
+
+/// How a step computed one of its results.
+///
+/// @param statements the statement that stored the value, followed by the calls that led to it
+/// @param origins the values from which it was copied or computed; none for a constant
+public record ValueSource(List<SourceLine> statements, List<ValueLocation> origins) {
+    public static final ValueSource UNKNOWN = new ValueSource(List.of(), List.of());
+}
