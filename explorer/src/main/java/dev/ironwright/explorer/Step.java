@@ -6,6 +6,8 @@ import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,9 +50,7 @@ public sealed interface Step {
                 case Duplicate _ -> "the network duplicates";
                 case Crash(var host) -> host + " crashes";
                 case Restart(var host) -> host + " restarts";
-                case Partition(var groups) when groups.size() == 1 ->
-                        "a partition: " + groups.iterator().next() + " receive from no others";
-                case Partition(var groups) -> "a partition into " + groups;
+                case Partition(var groups) -> "a partition: " + Partition.describe(groups);
                 case Heal _ -> "the partition heals";
                 case Tick(var host) -> "the clock of " + host + " ticks";
             };
@@ -81,6 +81,28 @@ public sealed interface Step {
 
         public Partition {
             groups = ImmutableSet.copyOf(groups);
+        }
+
+        /// Returns who cannot reach whom, given the groups of hosts or of their names.
+        public static String describe(Collection<? extends Collection<?>> groups) {
+            var sides = new ArrayList<String>();
+            for (var group : groups) {
+                // A host that is in two groups is cut off from neither.
+                var members =
+                        group.stream()
+                                .filter(host ->
+                                        groups.stream().filter(it -> it.contains(host)).count()
+                                                == 1)
+                                .map(Object::toString)
+                                .toList();
+                sides.add(
+                        members.size() == 1
+                                ? members.getFirst()
+                                : "{" + String.join(", ", members) + "}");
+            }
+            return sides.size() == 1
+                    ? "the other hosts cannot reach " + sides.getFirst()
+                    : String.join(" and ", sides) + " cannot reach each other";
         }
     }
 

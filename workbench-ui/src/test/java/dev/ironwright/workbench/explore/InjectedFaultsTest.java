@@ -112,9 +112,9 @@ class InjectedFaultsTest {
                         SequenceDiagram.PacketOutcome.DISCARDED),
                 diagram().arrows().stream().map(SequenceDiagram.Arrow::outcome).toList());
         assertEquals(
-                List.of("0-1 group B", "0-1 group A", "0-1 group A"),
+                List.of("0-1 isolated", "0-1 cannot reach server0", "0-1 cannot reach server0"),
                 diagram().events().sections().stream()
-                        .map(it -> it.startRow() + "-" + it.endRow() + " " + it.condition().label())
+                        .map(it -> it.startRow() + "-" + it.endRow() + " " + it.condition().text())
                         .toList());
     }
 

@@ -46,7 +46,7 @@ class BusyWindowTest {
 
             window.press(KeyCode.CONTROL, KeyCode.Z);
             settle(window);
-            ViewChangeWindowTest.assertShows(window, "server2", "ISOLATED", "term 0");
+            ViewChangeWindowTest.assertShows(window, "server2", "isolated", "term 0");
             var nodes = Fx.call(() -> ExploreWindowTest.tree(window).allNodes());
             var healDepths =
                     nodes.stream()

@@ -117,7 +117,7 @@ class FailoverWindowTest {
                                                     .getLast()
                                                     .text()
                                                     .equals(second + ": CANDIDATE → LEADER"));
-            assertEquals("stopped", diagram.events().sections().getFirst().condition().label());
+            assertEquals("stopped", diagram.events().sections().getFirst().condition().text());
             assertTrue(
                     diagram.rows().stream().noneMatch(row -> row.title().equals("SendHeartbeat")));
             assertTrue(Fx.call(() -> window.shows("#leader-" + second)));

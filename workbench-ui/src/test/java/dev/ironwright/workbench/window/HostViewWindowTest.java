@@ -42,7 +42,7 @@ class HostViewWindowTest {
             click(window, "#host-server0 .host-timeout");
             assertEquals(2, count(window, ".packet-deliver"));
             click(window, "#host-server2 .host-isolate");
-            assertShows(window, "server2", "ISOLATED");
+            assertShows(window, "server2", "isolated");
             assertEquals(1, count(window, ".packet-waiting"));
             click(window, ".packet-deliver");
             assertShows(window, "server1", "term 1");
@@ -178,7 +178,7 @@ class HostViewWindowTest {
             ExploreWindowTest.awaitOtherTree(window, before);
             settle(window);
             assertEquals(3, tree(window).nodeCount());
-            assertShows(window, "server2", "STOPPED");
+            assertShows(window, "server2", "stopped");
             window.close("closes");
         }
     }

@@ -40,7 +40,7 @@ class KeyboardWindowTest {
 
             press(window, KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.X);
             press(window, KeyCode.DIGIT0);
-            assertShows(window, "replica0", "STOPPED");
+            assertShows(window, "replica0", "stopped");
             press(window, KeyCode.LEFT);
             press(window, KeyCode.RIGHT);
             press(window, KeyCode.TAB);
@@ -66,7 +66,7 @@ class KeyboardWindowTest {
             press(window, KeyCode.F4);
             press(window, KeyCode.DOWN);
             press(window, KeyCode.SPACE);
-            assertShows(window, "server0", "ISOLATED");
+            assertShows(window, "server0", "isolated");
             assertFocusOn(window, "#host-server0 .host-isolate");
             window.screenshot("keys-icon-light");
             press(window, KeyCode.I);
@@ -79,7 +79,7 @@ class KeyboardWindowTest {
             assertEquals(1, Fx.call(() -> window.all(".packet-deliver").size()));
             assertFocusOn(window, "#host-server1");
             press(window, KeyCode.S);
-            assertShows(window, "server1", "STOPPED");
+            assertShows(window, "server1", "stopped");
             Fx.run(() -> window.tab(2));
             window.until("a packet", () -> window.shows(".packets .button-icon"));
             Fx.run(() -> window.node(".packets .button-icon").requestFocus());

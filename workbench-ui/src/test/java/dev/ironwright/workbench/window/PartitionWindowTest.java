@@ -53,8 +53,8 @@ class PartitionWindowTest {
             click(window, request, RUN, request, "#deliver-all");
             click(window, NETWORK, "#group-of-replica0", "#group-of-client0", NETWORK, RUN);
             click(window, "#host-replica1 .host-timeout", "#host-replica2 .host-timeout", RUN);
-            assertShows(window, "replica0", "GROUP B", "LEADER", "view 1.0");
-            assertShows(window, "replica1", "GROUP A", "LEADER", "view 1.1");
+            assertShows(window, "replica0", "group B", "LEADER", "view 1.0");
+            assertShows(window, "replica1", "group A", "LEADER", "view 1.1");
             assertShows(window, "client0", "#2 waiting");
             window.screenshot("partition-iron-rsl");
             click(window, "#heal-deliver", RUN);
@@ -89,8 +89,8 @@ class PartitionWindowTest {
             // This model's clients are the servers' ClientRequest actions.
             click(window, "#host-server0 .action-ClientRequest", RUN);
             click(window, "#host-server1 .host-timeout", RUN, newRequest, RUN);
-            assertShows(window, "server0", "GROUP B", "LEADER", "1 x");
-            assertShows(window, "server1", "GROUP A", "LEADER", "2 y ✓");
+            assertShows(window, "server0", "group B", "LEADER", "1 x");
+            assertShows(window, "server1", "group A", "LEADER", "2 y ✓");
             window.screenshot("partition-raft-dark");
             click(window, NETWORK, "#heal-discard", RUN);
             assertShows(window, "server0", "FOLLOWER", "2 y ✓");
@@ -116,8 +116,8 @@ class PartitionWindowTest {
                     RUN,
                     "#host-replica1 .host-timeout",
                     RUN);
-            assertShows(window, "replica0", "GROUP B", "PRIMARY", "view 0", "#2");
-            assertShows(window, "replica1", "GROUP A", "PRIMARY", "view 1");
+            assertShows(window, "replica0", "group B", "PRIMARY", "view 0", "#2");
+            assertShows(window, "replica1", "group A", "PRIMARY", "view 1");
             window.screenshot("view-change");
             click(window, "#heal-deliver", RUN);
             assertShows(window, "replica0", "BACKUP", "view 1", "#2 ✓");

@@ -26,7 +26,7 @@ class ViewChangeWindowTest {
     void ironRslChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             followGuide(window, "iron-rsl");
-            assertShows(window, "replica0", "STOPPED", "view 1.0");
+            assertShows(window, "replica0", "stopped", "view 1.0");
             assertShows(window, "replica1", "LEADER", "view 1.1", "1 ✓");
             assertShows(window, "client0", "#1 answered", "#2 answered");
             assertTrue(Fx.call(() -> window.shows("#outside-bounds")));
@@ -37,7 +37,7 @@ class ViewChangeWindowTest {
     void viewstampedReplicationChangesPrimaryWithinTenClicks() {
         try (var window = new OpenWindow(Theme.DARK, 1280, 800)) {
             followGuide(window, "viewstamped-replication");
-            assertShows(window, "replica0", "STOPPED", "view 0");
+            assertShows(window, "replica0", "stopped", "view 0");
             assertShows(window, "replica1", "PRIMARY", "view 1", "#2 ✓");
             assertShows(window, "client0", "#1 reply sent", "#2 reply sent");
             assertFalse(Fx.call(() -> window.shows("#outside-bounds")));
@@ -48,7 +48,7 @@ class ViewChangeWindowTest {
     void raftChangesLeaderWithinTenClicks() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             followGuide(window, "raft");
-            assertShows(window, "server0", "STOPPED", "term 1", "1 x ✓");
+            assertShows(window, "server0", "stopped", "term 1", "1 x ✓");
             assertShows(window, "server1", "LEADER", "term 2", "1 x ✓", "2 y ✓");
             assertShows(window, "server2", "FOLLOWER", "2 y ✓");
 

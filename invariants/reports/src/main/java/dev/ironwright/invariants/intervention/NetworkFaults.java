@@ -1,10 +1,10 @@
 package dev.ironwright.invariants.intervention;
 
-import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 
+import dev.ironwright.explorer.Step;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -119,6 +118,14 @@ public record NetworkFaults(
                 .withLinkRestored(new Link(packet.source(), packet.destination()));
     }
 
+    /// Returns true if no packet can travel from one host to another.
+    boolean separates(HostId source, HostId destination) {
+        return isolatedHosts.contains(source)
+                || isolatedHosts.contains(destination)
+                || groupIndexOf(source) != groupIndexOf(destination)
+                || cutLinks.contains(new Link(source, destination));
+    }
+
     private boolean crossesPartition(Packet<?> packet) {
         return groupIndexOf(packet.source()) != groupIndexOf(packet.destination());
     }
@@ -141,11 +148,8 @@ public record NetworkFaults(
                                 .filter(_ -> cutLinks.contains(link)));
     }
 
-    /// Describes the groups, such as `A = {host0, host1}, B = {host2}`.
+    /// Describes who cannot reach whom.
     String describeGroups() {
-        return IntStream.range(0, groups.size())
-                .mapToObj(i ->
-                        "%s = {%s}".formatted(groupName(i), Joiner.on(", ").join(groups.get(i))))
-                .collect(Collectors.joining(", "));
+        return Step.Partition.describe(groups);
     }
 }

@@ -12,6 +12,8 @@ import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Labels;
 import dev.ironwright.protocols.model.Records;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,16 +63,21 @@ public sealed interface TraceEvent {
                 case "crash" -> affectedValue + " crashes";
                 case "restart" -> affectedValue + " restarts";
                 case "tick" -> "the clock of " + affectedValue + " ticks";
-                case "partition" ->
-                        details.get("groups") instanceof ValueTree.ElementSet(var groups)
-                                        && groups.size() == 1
-                                ? "a partition in which %s can send to the others, but not receive from them"
-                                        .formatted(ValueText.format(groups.getFirst()))
-                                : "a partition into " + affectedValue;
+                case "partition" -> "a partition: " + Step.Partition.describe(groupNames());
                 case "heal" -> "the partition heals";
                 case "duplicate" -> "the network duplicates " + affectedValue;
                 default -> eventKind + " " + affectedValue;
             };
+        }
+
+        private List<List<String>> groupNames() {
+            return elementsOf(details.get("groups")).stream()
+                    .map(group -> elementsOf(group).stream().map(ValueText::format).toList())
+                    .toList();
+        }
+
+        private static List<ValueTree> elementsOf(@Nullable ValueTree set) {
+            return set instanceof ValueTree.ElementSet(var elements) ? elements : List.of();
         }
     }
 

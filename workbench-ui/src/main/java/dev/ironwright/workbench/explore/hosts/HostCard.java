@@ -3,6 +3,7 @@ package dev.ironwright.workbench.explore.hosts;
 import com.google.common.collect.Multimaps;
 
 import dev.ironwright.explorer.Step;
+import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.invariants.intervention.NetworkFaults;
 import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.report.picture.StatePictures;
@@ -13,6 +14,7 @@ import dev.ironwright.protocols.model.ActionType;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ShapeNodeFactory;
+import dev.ironwright.workbench.controls.StatusLabels;
 
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -28,7 +30,6 @@ import javafx.scene.layout.VBox;
 
 import org.kordamp.ikonli.feather.Feather;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -66,38 +67,33 @@ final class HostCard extends VBox {
         setMinWidth(0);
         var pictureNode = shapeNodeFactory.createNode(card.picture());
         pictureNode.getStyleClass().add("host-picture");
-        var statusLabels = statusLabels(card);
+        var status =
+                card.host()
+                        .map(it -> HostStatus.of(it, card.state(), interventions))
+                        .orElse(HostStatus.NONE);
         // The buttons come first, so that they do not move when the picture grows.
         var controlsBox = new VBox(2, createActionButtons(card));
         controlsBox.setMinWidth(0);
-        if (!statusLabels.isEmpty()) {
-            var statusLabel = new Label(String.join(", ", statusLabels));
-            statusLabel.getStyleClass().add("host-status");
-            card.host()
-                    .map(interventions.networkFaults()::groupIndexOf)
-                    .filter(groupIndex -> groupIndex >= 0)
-                    .ifPresent(groupIndex ->
-                            statusLabel.getStyleClass().add("group-" + groupIndex % 4));
-            statusLabel.setMaxWidth(Double.MAX_VALUE);
-            statusLabel.setWrapText(true);
-            controlsBox.getChildren().add(statusLabel);
-        }
+        card.host()
+                .map(interventions.networkFaults()::groupIndexOf)
+                .filter(groupIndex -> groupIndex >= 0)
+                .ifPresent(groupIndex -> controlsBox.getChildren().add(groupLabel(groupIndex)));
+        controlsBox.getChildren().addAll(StatusLabels.of(status));
         if (hostControls.allowsSteps()) {
             controlsBox.getStyleClass().add("host-controls");
         }
         getChildren().addAll(createHeader(card, tookLastStep), controlsBox, pictureNode);
         pseudoClassStateChanged(PseudoClass.getPseudoClass("acted"), tookLastStep);
         pseudoClassStateChanged(
-                PseudoClass.getPseudoClass("isolated"), statusLabels.contains("ISOLATED"));
+                PseudoClass.getPseudoClass("isolated"), status.has(HostStatus.Kind.CUT));
         pseudoClassStateChanged(
-                PseudoClass.getPseudoClass("stopped"),
-                statusLabels.contains("STOPPED") || card.isCrashed());
+                PseudoClass.getPseudoClass("stopped"), status.has(HostStatus.Kind.DOWN));
         setAccessibleRole(AccessibleRole.BUTTON);
         setAccessibleText(
                 String.join(
                         " ",
                         card.name(),
-                        String.join(" ", statusLabels),
+                        String.join(" ", Values.map(status.labels(), HostStatus.Label::text)),
                         StatePictures.textOf(card.picture())));
         setFocusTraversable(true);
         setOnMouseClicked(event ->
@@ -122,23 +118,12 @@ final class HostCard extends VBox {
                 MAX_LEGIBLE_WIDTH_EM * fontSize);
     }
 
-    private List<String> statusLabels(HostViewContent.CardContent card) {
-        var statusLabels = new ArrayList<String>();
-        if (card.isCrashed()) {
-            statusLabels.add("CRASHED");
-        }
-        card.host()
-                .filter(interventions.stoppedHosts()::contains)
-                .ifPresent(_ -> statusLabels.add("STOPPED"));
-        card.host()
-                .filter(interventions.isolatedHosts()::contains)
-                .ifPresent(_ -> statusLabels.add("ISOLATED"));
-        card.host()
-                .map(interventions.networkFaults()::groupIndexOf)
-                .filter(groupIndex -> groupIndex >= 0)
-                .ifPresent(groupIndex ->
-                        statusLabels.add("GROUP " + NetworkFaults.groupName(groupIndex)));
-        return statusLabels;
+    /// Names the host's side of the partition, like its button in the network bar.
+    private static Label groupLabel(int groupIndex) {
+        var label = new Label("group " + NetworkFaults.groupName(groupIndex));
+        label.getStyleClass().addAll("host-status", "group-" + groupIndex % 4);
+        label.setMaxWidth(Double.MAX_VALUE);
+        return label;
     }
 
     private HBox createHeader(HostViewContent.CardContent card, boolean tookLastStep) {

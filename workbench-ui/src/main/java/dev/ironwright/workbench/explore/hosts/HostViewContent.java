@@ -52,14 +52,14 @@ public record HostViewContent(
     /// A host, or values that belong to no host.
     ///
     /// @param roleIndex the index of the host's role, which selects its colour
-    /// @param isCrashed whether a fault of the model has crashed the host
+    /// @param state the state whose faults and clocks affect the host
     /// @param actions the actions that the host might take in some state
     record CardContent(
             String name,
             Optional<HostId> host,
             int roleIndex,
             Shape picture,
-            boolean isCrashed,
+            GlobalState state,
             List<ActionType> actions,
             boolean hasClock) {}
 
@@ -83,7 +83,7 @@ public record HostViewContent(
                             roles.indexOf(host.id().role()),
                             pictures.hostShapes()
                                     .getOrDefault(host.id(), defaultPicture(host.state())),
-                            state.environment().filter(it -> !it.isUp(host.id())).isPresent(),
+                            state,
                             availableSteps.possibleActions(Optional.of(host.id())),
                             instance.setup().faults().clocks().isPresent()));
         }
@@ -98,7 +98,7 @@ public record HostViewContent(
                                 Optional.empty(),
                                 roles.size(),
                                 it,
-                                false,
+                                state,
                                 availableSteps.possibleActions(Optional.empty()),
                                 false)));
         var packetLabels = new HashMap<>(pictures.packetShapes());

@@ -4,6 +4,7 @@ import com.google.common.collect.LinkedHashMultimap;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.report.HostNames;
 import dev.ironwright.invariants.report.StallMarks;
@@ -201,6 +202,14 @@ public record StepRow(
                             "",
                             -1,
                             describeLostPacket(packet),
+                            outcome);
+            case Step.Tick(var host) ->
+                    new StepRow(
+                            stateIndex,
+                            HostStatus.clockText(host, trace.stateAt(stateIndex)),
+                            host.toString(),
+                            roleNames(trace).indexOf(host.role()),
+                            "",
                             outcome);
             case Step.Environmental environmentStep ->
                     new StepRow(stateIndex, environmentStep.words(), "", -1, "", outcome);

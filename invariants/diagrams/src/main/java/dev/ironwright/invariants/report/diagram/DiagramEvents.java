@@ -1,6 +1,6 @@
 package dev.ironwright.invariants.report.diagram;
 
-import dev.ironwright.protocols.Colour;
+import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.protocols.Values;
 
 import java.util.List;
@@ -15,6 +15,8 @@ public record DiagramEvents(List<EventNote> notes, List<LifelineSection> section
     /// The kinds of event, which determine the colour of a note.
     public enum EventKind {
         FAULT,
+        /// A host goes down.
+        DOWN,
         RECOVERY,
         ROLE_CHANGE,
         /// The step receives a duplicate of a packet that was received before.
@@ -26,16 +28,11 @@ public record DiagramEvents(List<EventNote> notes, List<LifelineSection> section
     /// @param laneIndex the lane of the host concerned, or -1 for a note across all lanes
     public record EventNote(int rowIndex, int laneIndex, EventKind kind, String text) {}
 
-    /// The condition of a host during a fault.
-    ///
-    /// @param label a short name, such as `stopped` or `group B`
-    public record HostCondition(String label, Colour colour) {}
-
     /// A shaded section of a lifeline, from the end of `startRow` to the end of `endRow`.
     ///
     /// @param endRow one past the last row if the fault never ends
     public record LifelineSection(
-            int laneIndex, int startRow, int endRow, HostCondition condition) {}
+            int laneIndex, int startRow, int endRow, HostStatus.Label condition) {}
 
     public DiagramEvents {
         notes = List.copyOf(notes);

@@ -3,17 +3,15 @@ package dev.ironwright.invariants.report.diagram;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.invariants.intervention.ManualExecution;
-import dev.ironwright.invariants.intervention.NetworkFaults;
 import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.report.Redeliveries;
 import dev.ironwright.invariants.report.diagram.DiagramEvents.EventKind;
 import dev.ironwright.invariants.report.diagram.DiagramEvents.EventNote;
-import dev.ironwright.invariants.report.diagram.DiagramEvents.HostCondition;
 import dev.ironwright.invariants.report.diagram.DiagramEvents.LifelineSection;
 import dev.ironwright.invariants.report.picture.RoleChange;
 import dev.ironwright.protocols.At;
-import dev.ironwright.protocols.Colour;
 import dev.ironwright.protocols.HostId;
 
 import java.util.ArrayList;
@@ -24,22 +22,44 @@ import java.util.function.IntFunction;
 
 /// Finds the faults and role changes of an execution. Lanes are in the order of the hosts.
 final class DiagramEventsBuilder {
-    private static final List<Colour> GROUP_COLOURS =
-            List.of(Colour.TEAL, Colour.ORANGE, Colour.PURPLE, Colour.PINK);
 
     private DiagramEventsBuilder() {}
 
-    /// Returns the crashes and partitions of the model's own fault model. They are steps, so they
-    /// need no notes.
+    /// Returns the crashes and partitions of the model's own fault model.
     static DiagramEvents ofModelFaults(Trace trace) {
-        return trace.initial().environment().isEmpty()
-                ? DiagramEvents.NONE
-                : new DiagramEvents(List.of(), findSections(trace, _ -> UserInterventions.NONE));
+        if (trace.initial().environment().isEmpty()) {
+            return DiagramEvents.NONE;
+        }
+        var sections = findSections(trace, _ -> UserInterventions.NONE);
+        return new DiagramEvents(statusNotes(trace, sections), sections);
+    }
+
+    /// Labels the sections that a step begins. An injected fault has a note across all lanes.
+    private static List<EventNote> statusNotes(Trace trace, List<LifelineSection> sections) {
+        return sections.stream()
+                .filter(it -> it.startRow() > 0)
+                .filter(it ->
+                        trace.transitions().get(it.startRow() - 1).step()
+                                instanceof Step.Environmental)
+                .sorted(Comparator.comparingInt(LifelineSection::startRow))
+                .map(it -> {
+                    var kind =
+                            it.condition().kind() == HostStatus.Kind.DOWN
+                                    ? EventKind.DOWN
+                                    : EventKind.FAULT;
+                    return new EventNote(
+                            it.startRow(), it.laneIndex(), kind, it.condition().text());
+                })
+                .toList();
     }
 
     /// Returns the events of a trace without injected faults.
     static DiagramEvents of(Trace trace, List<RoleChange> roleChanges) {
-        return new DiagramEvents(roleNotes(trace, roleChanges), ofModelFaults(trace).sections());
+        var faults = ofModelFaults(trace);
+        var notes = new ArrayList<>(roleNotes(trace, roleChanges));
+        notes.addAll(faults.notes());
+        notes.sort(Comparator.comparingInt(EventNote::rowIndex));
+        return new DiagramEvents(notes, faults.sections());
     }
 
     private static List<EventNote> roleNotes(Trace trace, List<RoleChange> roleChanges) {
@@ -68,9 +88,10 @@ final class DiagramEventsBuilder {
                                 event.description()));
             }
         }
+        var sections = findSections(execution.trace(), execution.interventionsByState()::get);
+        notes.addAll(statusNotes(execution.trace(), sections));
         notes.sort(Comparator.comparingInt(EventNote::rowIndex));
-        return new DiagramEvents(
-                notes, findSections(execution.trace(), execution.interventionsByState()::get));
+        return new DiagramEvents(notes, sections);
     }
 
     /// Adds a note to each step that receives a duplicate. The trace must omit no step.
@@ -98,12 +119,12 @@ final class DiagramEventsBuilder {
         var sections = new ArrayList<LifelineSection>();
         for (int laneIndex = 0; laneIndex < trace.initial().hosts().size(); laneIndex++) {
             var host = trace.initial().hosts().get(laneIndex).id();
-            var openCondition = Optional.<HostCondition>empty();
+            var openCondition = Optional.<HostStatus.Label>empty();
             int startRow = 0;
             for (int rowIndex = 0; rowIndex <= states.size(); rowIndex++) {
                 var condition =
                         rowIndex == states.size()
-                                ? Optional.<HostCondition>empty()
+                                ? Optional.<HostStatus.Label>empty()
                                 : conditionOf(
                                         host,
                                         states.get(rowIndex),
@@ -123,32 +144,8 @@ final class DiagramEventsBuilder {
     }
 
     /// Returns the most severe fault that affects a host.
-    private static Optional<HostCondition> conditionOf(
+    private static Optional<HostStatus.Label> conditionOf(
             HostId host, GlobalState state, UserInterventions interventions) {
-        var networkFaults = interventions.networkFaults();
-        int groupIndex = networkFaults.groupIndexOf(host);
-        if (state.environment().filter(it -> !it.isUp(host)).isPresent()) {
-            return Optional.of(new HostCondition("crashed", Colour.RED));
-        }
-        if (interventions.stoppedHosts().contains(host)) {
-            return Optional.of(new HostCondition("stopped", Colour.RED));
-        }
-        if (networkFaults.isolatedHosts().contains(host)) {
-            return Optional.of(new HostCondition("isolated", Colour.YELLOW));
-        }
-        if (groupIndex >= 0) {
-            return Optional.of(
-                    new HostCondition(
-                            "group " + NetworkFaults.groupName(groupIndex),
-                            GROUP_COLOURS.get(groupIndex % GROUP_COLOURS.size())));
-        }
-        if (networkFaults.cutLinks().stream()
-                .anyMatch(link -> link.source().equals(host) || link.destination().equals(host))) {
-            return Optional.of(new HostCondition("link cut", Colour.GRAY));
-        }
-        return state.environment()
-                .filter(it ->
-                        state.hosts().stream().anyMatch(sender -> !it.connects(sender.id(), host)))
-                .map(_ -> new HostCondition("partitioned", Colour.YELLOW));
+        return HostStatus.of(host, state, interventions).faults().stream().findFirst();
     }
 }

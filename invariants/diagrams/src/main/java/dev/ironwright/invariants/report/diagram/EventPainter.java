@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.report.diagram;
 
+import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.invariants.report.diagram.DiagramEvents.LifelineSection;
 import dev.ironwright.protocols.Colour;
 
@@ -46,7 +47,7 @@ record EventPainter(
         for (var section : sections()) {
             if (bottomOfRow(section.startRow()) <= visibleArea.getY()
                     && visibleArea.getY() < bottomOfRow(section.endRow())) {
-                var text = section.condition().label();
+                var text = section.condition().text();
                 pen.drawText(
                         text,
                         new Point2D.Double(
@@ -63,9 +64,10 @@ record EventPainter(
             var shade =
                     colours.shadeOf(
                             switch (placedNote.note().kind()) {
-                                case FAULT -> Colour.RED;
+                                case FAULT -> HostStatus.Kind.CUT.colour();
+                                case DOWN -> HostStatus.Kind.DOWN.colour();
                                 case RECOVERY -> Colour.GREEN;
-                                case REDELIVERY -> Colour.ORANGE;
+                                case REDELIVERY -> Colour.TEAL;
                                 case ROLE_CHANGE -> Colour.PURPLE;
                             });
             double topY = toScreenY(bounds.getY());
@@ -100,7 +102,7 @@ record EventPainter(
     }
 
     private Color colourOf(LifelineSection section) {
-        return colours.shadeOf(section.condition().colour()).strongColour();
+        return colours.shadeOf(section.condition().kind().colour()).strongColour();
     }
 
     private double bottomOfRow(int rowIndex) {

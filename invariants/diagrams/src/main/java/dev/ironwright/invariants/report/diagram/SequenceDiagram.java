@@ -39,7 +39,7 @@ public record SequenceDiagram(
         public Optional<String> actionName() {
             return laneIndex < 0
                     ? Optional.empty()
-                    : Optional.of(title.replaceFirst("(?s)\\(.*", ""));
+                    : Optional.of(title.replaceFirst("(?s)\\(.*| \\d+$", ""));
         }
     }
 

@@ -6,6 +6,7 @@ import com.google.common.collect.ListMultimap;
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.invariants.intervention.ManualExecution;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.report.Inboxes;
@@ -185,6 +186,12 @@ public final class SequenceDiagramBuilder {
                 rows.add(new DiagramRow(rowIndex, -1, "the network duplicates a packet"));
                 addSentPacket(packet, rowIndex);
             }
+            case Step.Tick(var host) ->
+                    rows.add(
+                            new DiagramRow(
+                                    rowIndex,
+                                    hostIds.indexOf(host),
+                                    HostStatus.clockText(host, transition.after())));
             case Step.Environmental environmentStep ->
                     rows.add(new DiagramRow(rowIndex, -1, environmentStep.words()));
         }
