@@ -4,26 +4,36 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.io.Resources;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.Plan;
+import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.WalkPlan;
 import dev.ironwright.explorer.internal.simulation.RandomSearch;
+import dev.ironwright.invariants.Checker;
 import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.invariants.internal.random.RandomSearches;
 import dev.ironwright.invariants.itf.ItfReplay;
 import dev.ironwright.invariants.report.TraceTree;
+import dev.ironwright.invariants.report.explain.Provenance;
 import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.overview.TraceReordering;
 import dev.ironwright.protocols.loader.Loader;
+import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.testing.Seeds;
 
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +42,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Tests that overviews of random counterexamples are short, and include the faulty step: the first
+/// Tests that the chains of random counterexamples are short, and include the faulty step: the first
 /// one that the corrected model rejects.
 class OverviewOfBugsTest {
 
@@ -67,7 +77,7 @@ class OverviewOfBugsTest {
     private int hitCount;
     private int reorderedCount;
     private int stepCount;
-    private int keyStepCount;
+    private int chainStepCount;
 
     @Tag("integration")
     @Test
@@ -83,12 +93,86 @@ class OverviewOfBugsTest {
         assertMostAreIncluded();
     }
 
+    /// These bugs were written without knowledge of the chain's rules, and must not be tuned on.
+    @Tag("long")
+    @Test
+    void heldOutBugsAreFoundByFollowingValues() throws IOException {
+        int nearCount = 0;
+        for (var line : resource("bugs.tsv").lines().skip(1).toList()) {
+            var columns = List.of(line.split("\t", -1));
+            var fileName = columns.getFirst() + ".java";
+            var source = resource(fileName);
+            var instance = instanceOf(fileName, source.replace(columns.get(2), columns.get(3)));
+            var plan = Plan.DEFAULT.withWorkers(1);
+            var report = Checker.check(instance, plan, new Control(), Progress.Listener.SILENT);
+            var violation = assertInstanceOf(Verdict.Violated.class, report.verdict());
+            int faulty = count(line, instance, instanceOf(fileName, source), violation);
+            int clicks =
+                    linksTo(
+                            faulty,
+                            new Provenance(instance, violation.trace(), Assertions::fail),
+                            violation.property());
+            IO.println(
+                    "%s: step %d of %d, %d links"
+                            .formatted(
+                                    columns.getLast(),
+                                    faulty,
+                                    violation.trace().length() - 1,
+                                    clicks));
+            nearCount += clicks <= 4 ? 1 : 0;
+        }
+        var result =
+                "%d of %d chains include the faulty step, and %d are within four links; %d of %d steps are in them"
+                        .formatted(hitCount, traceCount, nearCount, chainStepCount, stepCount);
+        IO.println(result);
+        assertTrue(hitCount >= 5 && nearCount >= 9, result);
+    }
+
+    private static String resource(String name) throws IOException {
+        return Resources.toString(
+                Resources.getResource(OverviewOfBugsTest.class, "overview/" + name),
+                StandardCharsets.UTF_8);
+    }
+
+    private static Instance instanceOf(String fileName, String source) {
+        return Loader.compile(List.of(new SourceFile(fileName, source)))
+                .model()
+                .within(Map.of(), Optional.empty());
+    }
+
+    /// Returns the number of values to follow from the claim to a step.
+    private static int linksTo(int stateIndex, Provenance provenance, String claimName) {
+        var values = provenance.conditionsOfClaim(claimName).all();
+        for (int links = 1; !values.isEmpty(); links++) {
+            var written =
+                    values.stream()
+                            .map(provenance::writerOf)
+                            .filter(it -> it.stateIndex() > 0)
+                            .distinct()
+                            .toList();
+            if (written.stream().anyMatch(it -> it.stateIndex() == stateIndex)) {
+                return links;
+            }
+            values =
+                    written.stream()
+                            .flatMap(it ->
+                                    Stream.concat(
+                                            provenance.sourceOf(it).origins().stream(),
+                                            provenance
+                                                    .conditionsOf(it.stateIndex())
+                                                    .all()
+                                                    .stream()))
+                            .toList();
+        }
+        return Integer.MAX_VALUE;
+    }
+
     private void assertMostAreIncluded() {
         var result =
-                "%d of %d overviews include the faulty step; %d of %d steps are key steps"
-                        .formatted(hitCount, traceCount, keyStepCount, stepCount);
+                "%d of %d chains include the faulty step; %d of %d steps are in them"
+                        .formatted(hitCount, traceCount, chainStepCount, stepCount);
         IO.println(result);
-        assertTrue(traceCount >= SHALLOW_BUGS.size() && 3 * hitCount >= 2 * traceCount, result);
+        assertTrue(traceCount >= SHALLOW_BUGS.size() && 5 * hitCount >= 4 * traceCount, result);
         assertTrue(reorderedCount > 0);
     }
 
@@ -138,7 +222,9 @@ class OverviewOfBugsTest {
                 .collect(Collectors.groupingBy(Trace.Transition::step, Collectors.counting()));
     }
 
-    private void count(
+    /// Returns the state after the faulty step.
+    @CanIgnoreReturnValue
+    private int count(
             String bug, Instance instance, Instance corrected, Verdict.Violated violation) {
         var trace = violation.trace();
         var overview =
@@ -155,15 +241,16 @@ class OverviewOfBugsTest {
                         .length();
         int steps = trace.transitions().size();
         assertTrue(
-                steps < TraceOverview.MIN_FOLDED_STEPS || 2 * overview.keyRows().size() <= steps,
+                steps < TraceOverview.MIN_FOLDED_STEPS || 2 * overview.chain().size() <= steps,
                 bug);
         traceCount++;
         stepCount += steps;
-        keyStepCount += overview.keyRows().size();
-        if (overview.rows().get(faulty).isKey()) {
+        chainStepCount += overview.chain().size();
+        if (overview.rows().get(faulty).link().isPresent()) {
             hitCount++;
         } else {
-            IO.println("The faulty step is folded: " + bug);
+            IO.println("The faulty step is not in the chain: " + bug);
         }
+        return faulty;
     }
 }

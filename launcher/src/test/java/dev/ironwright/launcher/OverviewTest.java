@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /// Tests the overview of a trace in the terminal and in the exported page.
 class OverviewTest {
 
-    private static final Pattern ROW = Pattern.compile("(?m)^  [|!] {0,2}(\\d+)  ");
+    private static final Pattern ROW = Pattern.compile("(?m)^ [ *][|!] {0,2}(\\d+)  ");
 
     private static final String BROWSE =
             """
@@ -22,12 +22,13 @@ class OverviewTest {
             const keys = all("#overview > .step").map(it => parseInt(it.innerText)).join(" ");
             all("#overview .loss").at(-1).click();
             const code = byId("step-code").innerText;
+            const links = all("#overview .link").map(it => it.innerText.slice(2)).join("\\n");
             const folded = all("#overview details").at(-1), wasOpen = folded.open;
             all("#steps li")[parseInt(folded.innerText) - 1].click();
             const hidesSequence = byId("diagram").offsetHeight === 0;
             byId("show-sequence").click();
             return {
-              keys, code, expands: !wasOpen && folded.open,
+              keys, code, links, expands: !wasOpen && folded.open,
               switches: hidesSequence && byId("diagram").offsetHeight > 0,
             };
             """;
@@ -51,7 +52,7 @@ class OverviewTest {
         var check = findLostLog();
         assertTrue(check.out().contains("\n  term 1\n"), check::out);
         assertTrue(
-                check.out().lines().anyMatch(it -> it.matches("  !.*CopyEntry +log \\[.*")),
+                check.out().lines().anyMatch(it -> it.matches(" \\*!.*CopyEntry +log \\[.*")),
                 check::out);
         assertEquals(keyStepsOf(check), keyStepsOf(Run.of("trace", traceFile())));
         assertTrue(
@@ -74,6 +75,12 @@ class OverviewTest {
         var seen = browser.evaluate(page, BROWSE);
         assertEquals(String.join(" ", keyStepsOf(check)), seen.get("keys").getAsString());
         assertTrue(seen.get("code").getAsString().contains("CopyEntry"));
+        var links =
+                check.out()
+                        .lines()
+                        .filter(it -> it.contains("└ "))
+                        .map(it -> it.substring(it.indexOf("└ ") + 2));
+        assertEquals(links.toList(), seen.get("links").getAsString().lines().toList());
         assertTrue(seen.get("expands").getAsBoolean());
         assertTrue(seen.get("switches").getAsBoolean());
     }
@@ -82,7 +89,7 @@ class OverviewTest {
     @Test
     void sharedVariablesHaveAnOverview() {
         var run = Run.of("check", "missionaries");
-        assertTrue(run.out().contains("Overview (5 of 11 steps):"), run::out);
+        assertTrue(run.out().contains("Overview (11 steps; * marks the chain of 5):"), run::out);
         assertEquals("12", keyStepsOf(run).getLast());
     }
 }

@@ -38,9 +38,7 @@ record PathDiagrams(
                     backgroundSteps.showPath(execution.trace());
                     proofChains.showTrace(
                             execution.instance(), execution.trace().states(), selectedIndex);
-                    stateDiagrams.showTrace(
-                            new TraceOverview.Subject(execution.instance(), execution.trace()),
-                            selectedIndex);
+                    stateDiagrams.showTrace(TraceOverview.Subject.of(execution), selectedIndex);
                     traceViewModel.setEndsInViolation(pathNodes.getLast().violatesClaim());
                     onShown.run();
                 },

@@ -2,7 +2,6 @@ package dev.ironwright.workbench.picture;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.DiagramSelector.Diagram;
 import dev.ironwright.workbench.controls.Panes;
@@ -94,8 +93,7 @@ final class OverviewView extends VBox {
         } else {
             var overview = table.get().overview();
             grid.show(table.get(), ShapeNodeFactory.of(palette.getValue()));
-            boolean hasLoss = overview.rows().stream().anyMatch(TraceOverview.Row::hasLoss);
-            size.setText(overview.describeSize() + (hasLoss ? " · ! marks a loss" : ""));
+            size.setText(overview.describe());
             grouping.setText(groupingText(overview.groupField()));
             overview.groupFields().forEach(this::addGrouping);
             addGrouping("");

@@ -161,8 +161,7 @@ record TraceExport(
                         ExportableTrace.of(
                                         model.compiledModel().name() + " – " + scenario.title(),
                                         List.of(),
-                                        new TraceOverview.Subject(
-                                                execution.instance(), execution.trace()))
+                                        TraceOverview.Subject.of(execution))
                                 .withFullSequence(SequenceDiagramBuilder.of(execution))
                                 .withNotes(TraceNote.notesOf(replayResult))
                                 .withSummary(

@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.report.diagram;
 
+import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.page.Html;
 import dev.ironwright.invariants.report.picture.OverviewTable;
@@ -37,8 +38,10 @@ record OverviewHtml(OverviewTable table) {
         var title = Html.element("b", row.number() + " " + row.title());
         var caption = Html.join(table.captionOf(row), OverviewHtml::detailHtml);
         var cells = Html.join(table.cellsOf(row), OverviewHtml::cellHtml);
-        return "<div class=\"step%s\"><p>%s%s</p><div class=\"cells\">%s</div></div>\n"
-                .formatted(row.hasLoss() ? " loss" : "", title, caption, cells);
+        var link =
+                row.link().map(it -> "<p class=\"link\">" + Html.escape("* " + it.text()) + "</p>");
+        return "<div class=\"step%s\"><p>%s%s</p>%s<div class=\"cells\">%s</div></div>\n"
+                .formatted(row.hasLoss() ? " loss" : "", title, caption, link.orElse(""), cells);
     }
 
     private static String detailHtml(TraceOverview.Detail detail) {
@@ -52,7 +55,18 @@ record OverviewHtml(OverviewTable table) {
                 cell.picture()
                         .map(OverviewHtml::shapeHtml)
                         .orElseGet(() -> Html.join(cell.changes(), OverviewHtml::detailHtml));
-        return (cell.isActive() ? "<div>" : "<div class=\"idle\">") + content + "</div>";
+        var status =
+                Html.join(
+                        cell.status().labels(),
+                        it ->
+                                "<i class=\"%s\">%s</i>"
+                                        .formatted(it.kind().styleClass(), Html.escape(it.text())));
+        boolean isIdle = !cell.isActive() || cell.status().has(HostStatus.Kind.DOWN);
+        return "<div>"
+                + status
+                + (isIdle ? "<div class=\"idle\">" : "<div>")
+                + content
+                + "</div></div>";
     }
 
     private static String shapeHtml(Shape shape) {

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.report.picture;
 
 import com.google.common.collect.Lists;
 
+import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.overview.TraceOverview.Detail;
 import dev.ironwright.invariants.report.overview.TraceOverview.Row;
@@ -19,7 +20,10 @@ import java.util.stream.Collectors;
 ///
 /// @param pictures for each state, the pictures by column
 public record OverviewTable(
-        TraceOverview overview, List<String> columns, List<Map<String, Shape>> pictures) {
+        TraceOverview.Subject subject,
+        TraceOverview overview,
+        List<String> columns,
+        List<Map<String, Shape>> pictures) {
 
     /// Longer runs of folded steps are divided, so that expanding one stays fast.
     private static final int MAX_FOLD_SIZE = 100;
@@ -30,7 +34,8 @@ public record OverviewTable(
     ///
     /// @param changes the step's changes, if there is no picture
     /// @param isActive whether the column's owner took the step or was changed by it
-    public record Cell(Optional<Shape> picture, List<Detail> changes, boolean isActive) {}
+    public record Cell(
+            HostStatus status, Optional<Shape> picture, List<Detail> changes, boolean isActive) {}
 
     /// A key step, or consecutive steps between two key steps.
     ///
@@ -45,6 +50,9 @@ public record OverviewTable(
             var range =
                     rows.getFirst().number()
                             + (rows.size() > 1 ? "–" + rows.getLast().number() : "");
+            if (rows.size() > 1 && rows.stream().allMatch(it -> it.title().endsWith(" ticks"))) {
+                return range + "  " + rows.size() + " ticks";
+            }
             var titles = rows.stream().map(Row::title).limit(MAX_TITLES).toList();
             return range
                     + "  "
@@ -65,7 +73,7 @@ public record OverviewTable(
                         .map(OverviewTable::byColumn)
                         .toList();
         return new OverviewTable(
-                TraceOverview.of(subject, groupField), List.copyOf(columns), pictures);
+                subject, TraceOverview.of(subject, groupField), List.copyOf(columns), pictures);
     }
 
     private static Map<String, Shape> byColumn(Map<HostId, Shape> shapes) {
@@ -76,12 +84,19 @@ public record OverviewTable(
 
     public List<Cell> cellsOf(Row row) {
         var cells = new ArrayList<Cell>();
+        var hosts = subject.instance().hosts();
         for (var column : columns) {
+            int index = cells.size();
+            var status =
+                    index < hosts.size()
+                            ? subject.statusOf(hosts.get(index), row.stateIndex())
+                            : HostStatus.NONE;
             var picture = Optional.ofNullable(pictures.get(row.stateIndex()).get(column));
             var changes = row.details().stream().filter(it -> it.owner().equals(column)).toList();
             boolean isActive =
                     row.stateIndex() == 0 || row.host().equals(column) || !changes.isEmpty();
-            cells.add(new Cell(picture, picture.isPresent() ? List.of() : changes, isActive));
+            cells.add(
+                    new Cell(status, picture, picture.isPresent() ? List.of() : changes, isActive));
         }
         return cells;
     }

@@ -1,19 +1,16 @@
 package dev.ironwright.invariants.report.overview;
 
 import dev.ironwright.invariants.Mentions;
-import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Component;
 
 import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
-/// The fields and the types of messages that a trace's claim reads.
+/// The fields that a trace's claim reads.
 final class ClaimReads {
 
     private final List<Mentions> mentions;
-    private final Set<Class<?>> messageTypes = new HashSet<>();
 
     ClaimReads(TraceOverview.Subject subject) {
         var model = subject.instance().model();
@@ -25,9 +22,6 @@ final class ClaimReads {
                 switch (component) {
                     case Component.GhostVariables it -> readers.add(it.type());
                     case Component.Abstraction it -> readers.add(it.refinement().record());
-                    case Component.Packets it -> messageTypes.add(it.message());
-                    case Component.AllPackets it -> messageTypes.add(it.message());
-                    case Component.AllCopies it -> messageTypes.add(it.message());
                     default -> {}
                 }
             }
@@ -38,9 +32,5 @@ final class ClaimReads {
     /// Includes the fields that the claim's ghost variables record.
     boolean readsField(RecordComponent component) {
         return mentions.stream().anyMatch(it -> it.readsComponent(component));
-    }
-
-    boolean readsPacket(Packet<?> packet) {
-        return messageTypes.stream().anyMatch(it -> it.isInstance(packet.message()));
     }
 }

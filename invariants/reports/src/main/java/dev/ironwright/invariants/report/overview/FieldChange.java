@@ -76,9 +76,18 @@ record FieldChange(String owner, String path, Object before, Object after, boole
                             old.entrySet().stream()
                                     .anyMatch(
                                             it -> losesEntry(it.getValue(), now.get(it.getKey())));
-                    case Optional<?> now -> now.isEmpty() && StateField.holdsData(before);
+                    case Optional<?> now when now.isEmpty() -> StateField.holdsData(before);
+                    case Optional<?> now
+                            when before instanceof Optional<?> old && old.isPresent() ->
+                            rankOf(now.get()) < rankOf(old.get());
                     default -> false;
                 };
+    }
+
+    /// Returns a number, or a record's leading number such as the ballot of a vote, or else 0.
+    private static long rankOf(Object value) {
+        var first = StateField.allOf(value, _ -> false).values().stream().findFirst();
+        return first.map(StateField::value).orElse(0) instanceof Number it ? it.longValue() : 0;
     }
 
     /// Shared variables often map each host to its log.

@@ -1,14 +1,17 @@
 package dev.ironwright.invariants.report.overview;
 
-import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.report.TraceEvent;
+import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.invariants.report.explain.Provenance;
 import dev.ironwright.invariants.report.overview.TraceOverview.Detail;
 import dev.ironwright.invariants.report.overview.TraceOverview.Row;
 import dev.ironwright.invariants.report.overview.TraceOverview.Subject;
 import dev.ironwright.invariants.report.overview.ViewField.View;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Reachable;
+import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -17,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 
 /// Writes the rows of a [TraceOverview].
 final class OverviewBuilder {
@@ -30,12 +34,23 @@ final class OverviewBuilder {
     private final List<ViewField> candidates;
     private final Optional<ViewField> viewField;
     private final List<View> views;
-    private final KeySteps keySteps;
+    private final Provenance provenance;
+
+    private final ValueChain chain;
+
+    /// The state after the step that explains a loop.
+    private final OptionalInt focus;
 
     OverviewBuilder(Subject subject, Optional<String> groupField) {
         this.subject = subject;
         var claim = new ClaimReads(subject);
-        steps = OverviewStep.of(subject.instance(), subject.trace(), claim::readsField);
+        var finiteClaim =
+                subject.claimName()
+                        .filter(_ -> subject.repetitionStart().isEmpty())
+                        .flatMap(subject.instance().model()::claim);
+        boolean isViolation = finiteClaim.filter(it -> !it.is(Reachable.class)).isPresent();
+        var analysed = OverviewStep.of(subject.instance(), subject.trace(), claim::readsField);
+        steps = isViolation ? analysed : Values.map(analysed, OverviewStep::withoutLosses);
         candidates = ViewField.candidates(steps);
         viewField =
                 groupField.isPresent()
@@ -45,17 +60,18 @@ final class OverviewBuilder {
                 viewField.isPresent()
                         ? viewField.get().viewsOf(steps)
                         : Collections.nCopies(steps.size(), View.NONE);
-        keySteps = new KeySteps(steps, views, claim);
+        provenance = new Provenance(subject.instance(), subject.trace());
+        chain = new ValueChain(provenance, steps, viewField);
+        finiteClaim.ifPresent(it -> chain.follow(it.name()));
+        var start = subject.repetitionStart();
+        focus = start.isEmpty() ? start : LoopFocus.find(subject.trace(), start.getAsInt());
     }
 
     TraceOverview build() {
         int loopStart = subject.loopStartIndex().orElse(steps.size());
-        var selected = keySteps.select(loopStart);
-        if (subject.stall().isPresent()) {
-            focusOnStall(selected, loopStart);
-        }
+        var selected = KeySteps.select(steps, views, requiredSteps(loopStart), !chain.isEmpty());
         var rows = new ArrayList<Row>();
-        rows.add(new Row(0, "", "", "start", List.of(), false));
+        rows.add(new Row(0, "", "", "start", List.of(), false, Optional.empty()));
         for (int i = 0; i < steps.size(); i++) {
             var step = steps.get(i);
             var group =
@@ -66,23 +82,54 @@ final class OverviewBuilder {
                                     : viewField.orElseThrow().name() + " " + views.get(i).text();
             var title = TraceEvent.of(step.step(), subject.instance()).describe();
             var host = step.host().map(HostId::toString).orElse("");
-            rows.add(new Row(i + 1, group, host, title, detailsOf(i), selected.get(i)));
+            rows.add(
+                    new Row(
+                            i + 1,
+                            group,
+                            host,
+                            title,
+                            detailsOf(i),
+                            selected.get(i),
+                            linkOf(i + 1)));
         }
         var paths = candidates.stream().map(ViewField::path).toList();
         return new TraceOverview(
                 List.copyOf(rows), viewField.map(ViewField::path).orElse(""), paths);
     }
 
-    /// Selects the marked steps instead of lost packets, of which lasting faults cause many.
-    private void focusOnStall(BitSet selected, int loopStart) {
+    private BitSet requiredSteps(int loopStart) {
+        var required = new BitSet();
         for (int i = 0; i < steps.size(); i++) {
-            boolean delimitsLoop = i == loopStart || i == steps.size() - 1;
-            if (!stallNotes(i).isEmpty()) {
-                selected.set(i);
-            } else if (steps.get(i).step() instanceof Step.Drop && !delimitsLoop) {
-                selected.clear(i);
-            }
+            boolean isMarked = !stallNotes(i).isEmpty() || focus.equals(OptionalInt.of(i + 1));
+            required.set(
+                    i,
+                    isMarked
+                            || chain.linkAt(i + 1).isPresent()
+                            || i == loopStart
+                            || i == steps.size() - 1);
         }
+        return required;
+    }
+
+    private Optional<TraceOverview.Link> linkOf(int stateIndex) {
+        return chain.linkAt(stateIndex)
+                .map(link -> {
+                    var statements = provenance.sourceOf(link.value()).statements();
+                    var line =
+                            statements.isEmpty()
+                                    ? ""
+                                    : " (line " + statements.getFirst().number() + ")";
+                    var readers =
+                            chain.readersOf(link).stream()
+                                    .map(it -> String.valueOf(TraceTree.displayNumber(it)));
+                    var use =
+                            link.reader() == ValueChain.CLAIM
+                                    ? "read by " + subject.claimName().orElseThrow()
+                                    : (link.isTested() ? "decides step " : "used in step ")
+                                            + readers.collect(Collectors.joining(" → "));
+                    return new TraceOverview.Link(
+                            link.value(), provenance.describe(link.value()) + line + ", " + use);
+                });
     }
 
     private List<String> stallNotes(int index) {
@@ -93,6 +140,12 @@ final class OverviewBuilder {
         var step = steps.get(index);
         var details = new ArrayList<Detail>();
         stallNotes(index).forEach(it -> details.add(new Detail("", it, false, true)));
+        if (focus.equals(OptionalInt.of(index + 1))
+                && LoopFocus.ignoresPacket(subject.trace(), index + 1)) {
+            var condition = LoopFocus.describeCondition(provenance, index + 1);
+            var text = "changes nothing" + (condition.isEmpty() ? "" : ", because " + condition);
+            details.add(new Detail("", text, false, true));
+        }
         step.losses().forEach(it -> details.add(detail(it.owner(), it.describeWhole(), true)));
         var changes =
                 step.changes().stream()
@@ -107,12 +160,7 @@ final class OverviewBuilder {
         if (changes.size() > MAX_CHANGES) {
             details.add(detail(details.getLast().owner(), "…", false));
         }
-        var sources = sourcesOfLoss(index);
-        if (!sources.isEmpty()) {
-            details.addAll(describeInputs("as in ", sources));
-        } else if (keySteps.readsHandover(index) || !step.losses().isEmpty()) {
-            details.addAll(describeInputs("read ", step.inputs()));
-        }
+
         if (step.changes().stream().noneMatch(FieldChange::isRelevant)) {
             details.addAll(describeOutputs(step.sent()));
         }
@@ -121,39 +169,6 @@ final class OverviewBuilder {
             details.add(detail("", "the behaviour stays here forever", false));
         }
         return List.copyOf(details);
-    }
-
-    /// Returns the packets that contain the list which replaces a lost one. The host may have read
-    /// them in an earlier step of the view, while it collected a quorum.
-    private List<Packet<?>> sourcesOfLoss(int index) {
-        var lists =
-                steps.get(index).losses().stream()
-                        .map(FieldChange::after)
-                        .filter(List.class::isInstance)
-                        .toList();
-        int i = index;
-        while (!lists.isEmpty() && i >= 0 && views.get(i).equals(views.get(index))) {
-            var sources =
-                    steps.get(i).inputs().stream().filter(it -> containsAny(it, lists)).toList();
-            if (!sources.isEmpty()) {
-                return sources;
-            }
-            i = steps.get(i).previous().orElse(-1);
-        }
-        return List.of();
-    }
-
-    private static boolean containsAny(Packet<?> packet, List<Object> values) {
-        return StateField.allOf(packet.message(), _ -> false).values().stream()
-                .anyMatch(it -> values.contains(it.value()));
-    }
-
-    private static List<Detail> describeInputs(String prefix, List<Packet<?>> packets) {
-        return packets.stream()
-                .limit(MAX_MESSAGES)
-                .map(it -> prefix + it.source() + "'s " + ValueText.of(it.message()))
-                .map(it -> detail("", it, false))
-                .toList();
     }
 
     private static List<Detail> describeOutputs(List<Packet<?>> packets) {

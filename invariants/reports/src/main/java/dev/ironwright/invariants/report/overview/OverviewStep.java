@@ -6,6 +6,7 @@ import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.report.Inboxes;
+import dev.ironwright.invariants.report.flow.ValuePath;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
@@ -36,8 +37,8 @@ record OverviewStep(
         List<FieldChange> changes,
         List<FieldChange> losses) {
 
-    static final String SHARED = "shared";
-    static final String GHOST = "ghost";
+    static final String SHARED = ValuePath.SHARED;
+    static final String GHOST = ValuePath.GHOST;
 
     /// A field that shrinks more often is meant to, like a balance or a queue.
     private static final int MAX_LOSSES_PER_FIELD = 2;
@@ -63,10 +64,7 @@ record OverviewStep(
                     host.<Object>map(it -> after.hosts().get(instance.indexOf(it)).state())
                             .or(after::shared);
             int previous = host.map(it -> latestSteps.getOrDefault(it, -1)).orElse(index - 1);
-            List<Packet<?>> inputs =
-                    step instanceof Step.Taken taken && taken.received().isPresent()
-                            ? List.of(taken.received().get())
-                            : Inboxes.packetsUsed(instance, states.get(index), step, _ -> true);
+            var inputs = Inboxes.packetsRead(instance, states.get(index), step);
             var senders =
                     inputs.stream()
                             .map(it -> firstSenders.getOrDefault(it, -1))
@@ -150,6 +148,10 @@ record OverviewStep(
             case Step.Shared it -> it.action().getClass();
             case Step.Environmental it -> it.getClass();
         };
+    }
+
+    OverviewStep withoutLosses() {
+        return new OverviewStep(step, actorState, previous, inputs, senders, changes, List.of());
     }
 
     /// Returns the steps that this one must follow.

@@ -57,14 +57,34 @@ record ViewField(String path) {
         }
     }
 
-    /// Returns the fields that some step increases, the most frequent first.
+    /// Returns the fields that some step increases, the most frequent first. They are followed by
+    /// the fields of messages that are named like a view and take several values.
     static List<ViewField> candidates(List<OverviewStep> steps) {
         var increases = LinkedHashMultiset.<ViewField>create();
         steps.stream()
                 .flatMap(it -> it.changes().stream())
                 .filter(it -> !it.owner().equals(OverviewStep.GHOST) && direction(it) > 0)
                 .forEach(it -> increases.add(new ViewField(it.path())));
-        return Multisets.copyHighestCountFirst(increases).elementSet().asList();
+        var increased = Multisets.copyHighestCountFirst(increases).elementSet();
+        var names = increased.stream().map(ViewField::name).toList();
+        var carried = carriedFields(steps).filter(it -> !names.contains(it.path));
+        return Stream.concat(increased.stream(), carried).toList();
+    }
+
+    /// Such a field may be a constant of each host, as the ballot of a proposer that tries once.
+    private static Stream<ViewField> carriedFields(List<OverviewStep> steps) {
+        var packets = steps.stream().flatMap(it -> it.sent().stream()).toList();
+        return packets.stream()
+                .flatMap(it -> StateField.allOf(it.message(), _ -> false).keySet().stream())
+                .filter(USUAL_NAME.asMatchPredicate())
+                .distinct()
+                .map(ViewField::new)
+                .filter(field ->
+                        packets.stream()
+                                        .flatMap(it -> field.carriedBy(it).stream())
+                                        .distinct()
+                                        .count()
+                                > 1);
     }
 
     private static int direction(FieldChange change) {
@@ -118,7 +138,12 @@ record ViewField(String path) {
     }
 
     private Optional<View> carriedBy(Packet<?> packet) {
-        return valueIn(packet.message(), name());
+        var parts =
+                StateField.allOf(packet.message(), _ -> false).values().stream()
+                        .map(StateField::value);
+        return Stream.concat(Stream.of(packet.message()), parts.filter(Record.class::isInstance))
+                .flatMap(it -> valueIn(it, name()).stream())
+                .findFirst();
     }
 
     private static Optional<View> valueIn(Object record, String fieldPath) {

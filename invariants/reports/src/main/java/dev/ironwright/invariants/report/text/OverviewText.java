@@ -20,9 +20,9 @@ public record OverviewText(AnsiStyle style) {
         }
         var overview = TraceOverview.of(subject, groupField);
         var rows = overview.keyRows();
-        var legend = rows.stream().anyMatch(TraceOverview.Row::hasLoss) ? "; ! marks a loss" : "";
+
         var lines = new ArrayList<String>();
-        lines.add(style.bold("Overview") + " (" + overview.describeSize() + legend + "):");
+        lines.add(style.bold("Overview") + " (" + overview.describe() + "):");
         int titleWidth =
                 rows.stream()
                         .mapToInt(it -> it.title().length())
@@ -42,11 +42,20 @@ public record OverviewText(AnsiStyle style) {
     }
 
     private List<String> formatRow(TraceOverview.Row row, int titleWidth) {
-        var margin = row.hasLoss() ? style.styleError("  !") : style.dim("  |");
+        var chainMark = row.link().isPresent() ? style.bold(" *") : "  ";
+        var margin = chainMark + (row.hasLoss() ? style.styleError("!") : style.dim("|"));
         var prefix = margin + style.dim("%3s".formatted(row.number())) + "  ";
         var items = new ArrayList<>(List.of(LineWrapper.padRight(row.title(), titleWidth)));
         row.details()
                 .forEach(it -> items.add(it.isLoss() ? style.styleRemoved(it.text()) : it.text()));
-        return LineWrapper.wrap(prefix, style.dim("  |") + " ".repeat(titleWidth + 7), "  ", items);
+        var indent = style.dim("  |") + " ".repeat(titleWidth + 7);
+        var lines = new ArrayList<>(LineWrapper.wrap(prefix, indent, "  ", items));
+        var linkIndent = style.dim("  |") + " ".repeat(7);
+        row.link()
+                .ifPresent(it ->
+                        lines.addAll(
+                                LineWrapper.wrap(
+                                        linkIndent + "└ " + it.text(), linkIndent + "  ")));
+        return lines;
     }
 }
