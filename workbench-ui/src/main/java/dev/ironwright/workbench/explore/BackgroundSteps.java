@@ -13,6 +13,7 @@ import dev.ironwright.workbench.trace.model.RepeatedSteps;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -73,7 +74,7 @@ final class BackgroundSteps {
     private static List<RepeatedSteps> findRuns(Trace path, SequenceDiagram diagram) {
         var steps = findBackgroundSteps(path);
         diagram.events().notes().forEach(note -> steps.clear(note.rowIndex()));
-        var runs = new ArrayList<RepeatedSteps>();
+        var runs = new ArrayList<>(RepeatedSteps.findTicks(path, List.of(path.length() - 1)));
         int first = steps.nextSetBit(0);
         while (first >= 0) {
             int end = steps.nextClearBit(first);
@@ -87,6 +88,7 @@ final class BackgroundSteps {
             }
             first = steps.nextSetBit(end);
         }
+        runs.sort(Comparator.comparingInt(RepeatedSteps::firstStepIndex));
         return runs;
     }
 

@@ -14,6 +14,7 @@ import dev.ironwright.workbench.trace.detail.ProofChainsView;
 import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
 import dev.ironwright.workbench.trace.detail.StateView;
 import dev.ironwright.workbench.trace.detail.StepCodeView;
+import dev.ironwright.workbench.trace.detail.ValueOriginBar;
 import dev.ironwright.workbench.trace.model.FieldDiff;
 import dev.ironwright.workbench.trace.sequence.HostVisibilityMenu;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
@@ -309,10 +310,8 @@ public final class ExploreView extends StackPane {
 
                             return new SplitPane(
                                     StepCodeView.ofModel(
-                                            viewModel
-                                                    .inspection()
-                                                    .codeViewModel()
-                                                    .modelCodeLocationProperty()),
+                                            viewModel.inspection().codeViewModel(),
+                                            viewModel.inspection().valueOrigins()),
                                     new StepCodeView(
                                             "Generated code",
                                             viewModel
@@ -342,7 +341,8 @@ public final class ExploreView extends StackPane {
         viewModel
                 .presentationModeProperty()
                 .subscribe(isActive -> Panes.setShown(header, !isActive));
-        return new VBox(header, diagramSelector.diagramStack());
+        var originBar = new ValueOriginBar(viewModel.inspection().valueOrigins(), this);
+        return new VBox(header, originBar, diagramSelector.diagramStack());
     }
 
     private TabPane createDetailTabs() {

@@ -79,7 +79,7 @@ public final class ExploreViewModel {
         scenario = new ScenarioViewModel(this, services, threads, exportWriter);
         playback = new PlaybackViewModel(this, threads);
 
-        inspection = new InspectionViewModel(services.codeGenerator(), threads);
+        inspection = new InspectionViewModel(services.codeGenerator(), threads, traceViewModel);
         presentation = new PresentationViewModel(this);
         bugHuntMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));
         presentationMode.subscribe((_, _) -> session.get().ifPresent(_ -> onPositionChanged()));

@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.explore;
 
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
+import dev.ironwright.invariants.report.explain.Provenance;
 import dev.ironwright.workbench.explore.tree.ExplorationNode;
 import dev.ironwright.workbench.explore.tree.ExplorationSession;
 import dev.ironwright.workbench.services.BackendServices;
@@ -8,6 +9,7 @@ import dev.ironwright.workbench.services.BackgroundJob;
 import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.ControlledTraceViewModel;
 import dev.ironwright.workbench.trace.detail.StepCodeViewModel;
+import dev.ironwright.workbench.trace.detail.ValueOriginViewModel;
 import dev.ironwright.workbench.trace.model.PacketLine;
 import dev.ironwright.workbench.trace.model.StateCard;
 import dev.ironwright.workbench.trace.model.WatchList;
@@ -22,6 +24,7 @@ import java.util.Optional;
 public final class InspectionViewModel {
     private final WatchList watchList;
     private final StepCodeViewModel codeViewModel;
+    private final ValueOriginViewModel valueOrigins;
     private final BackgroundJob<Void> differenceJob;
     private final ControlledTraceViewModel differenceViewModel =
             new ControlledTraceViewModel(_ -> {});
@@ -31,7 +34,13 @@ public final class InspectionViewModel {
     private List<ExplorationNode> watchedPath = List.of();
     private boolean showsCode;
 
-    InspectionViewModel(BackendServices.CodeGenerator codeGenerator, Threads threads) {
+    InspectionViewModel(
+            BackendServices.CodeGenerator codeGenerator,
+            Threads threads,
+            ControlledTraceViewModel path) {
+        valueOrigins =
+                new ValueOriginViewModel(
+                        threads, path.selectedStateIndexProperty(), path::selectState);
         watchList = new WatchList(threads);
         codeViewModel = new StepCodeViewModel(codeGenerator, threads);
         differenceJob = new BackgroundJob<>(threads);
@@ -40,6 +49,10 @@ public final class InspectionViewModel {
 
     public WatchList watchList() {
         return watchList;
+    }
+
+    ValueOriginViewModel valueOrigins() {
+        return valueOrigins;
     }
 
     public StepCodeViewModel codeViewModel() {
@@ -72,10 +85,11 @@ public final class InspectionViewModel {
         session = Optional.of(currentSession);
         if (!pathNodes.equals(watchedPath)) {
             watchedPath = pathNodes;
-            watchList.evaluateAll(
-                    currentSession.configuredModel().loadedModel(),
-                    currentSession.exploredModel().instance(pathNodes.getLast().isOutOfBounds()),
-                    pathNodes.getLast().traceFromRoot());
+            var instance =
+                    currentSession.exploredModel().instance(pathNodes.getLast().isOutOfBounds());
+            var trace = pathNodes.getLast().traceFromRoot();
+            watchList.evaluateAll(currentSession.configuredModel().loadedModel(), instance, trace);
+            valueOrigins.showExecution(Optional.of(new Provenance(instance, trace)));
         }
         compareWith(comparedNode.get().filter(currentSession.tree().allNodes()::contains));
         showCodeOfCurrentStep();

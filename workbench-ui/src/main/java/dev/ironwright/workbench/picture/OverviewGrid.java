@@ -1,10 +1,13 @@
 package dev.ironwright.workbench.picture;
 
+import dev.ironwright.invariants.intervention.HostStatus;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.picture.OverviewTable;
+import dev.ironwright.workbench.controls.FollowValueEvent;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ShapeNodeFactory;
+import dev.ironwright.workbench.controls.StatusLabels;
 import dev.ironwright.workbench.controls.ZoomPane;
 
 import javafx.beans.property.DoubleProperty;
@@ -36,7 +39,7 @@ import java.util.stream.Stream;
 final class OverviewGrid extends ScrollPane {
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
-    private static final double MIN_COLUMN_WIDTH = 104;
+    private static final double MIN_COLUMN_WIDTH = 72;
 
     private final IntConsumer onSelect;
     private final VBox content = new VBox();
@@ -231,7 +234,12 @@ final class OverviewGrid extends ScrollPane {
                                     .map(it -> ", " + it.text())
                                     .collect(Collectors.joining());
                     OverviewGrid.this.setAccessibleText(
-                            "State " + row.number() + ": " + row.title() + details);
+                            "State "
+                                    + row.number()
+                                    + ": "
+                                    + row.title()
+                                    + details
+                                    + row.link().map(it -> ". " + it.text()).orElse(""));
                 }
             }
             if (!body.getChildren().equals(shown)) {
@@ -246,6 +254,13 @@ final class OverviewGrid extends ScrollPane {
             cells.getStyleClass().add("overview-cells");
             table.cellsOf(row).forEach(it -> cells.getChildren().add(createCell(it)));
             var node = new VBox(pinned(title), cells);
+            row.link()
+                    .ifPresent(it -> {
+                        var link = text("* " + it.text(), "overview-link");
+                        FollowValueEvent.fireOnClick(link, it.value());
+                        node.getChildren().add(1, pinned(new TextFlow(link)));
+                        node.getStyleClass().add("in-chain");
+                    });
             node.setId("overview-step-" + row.number());
             node.getStyleClass().add("overview-row");
             if (row.hasLoss()) {
@@ -259,8 +274,12 @@ final class OverviewGrid extends ScrollPane {
             var node = new VBox();
             cell.picture().ifPresent(it -> node.getChildren().add(shapes.createNode(it)));
             cell.changes().forEach(it -> node.getChildren().add(new TextFlow(textOf(it, ""))));
-            node.getStyleClass().add(cell.isActive() ? "active" : "idle");
-            return asColumn(node);
+            boolean isActive = cell.isActive() && !cell.status().has(HostStatus.Kind.DOWN);
+            node.getStyleClass().add(isActive ? "active" : "idle");
+            var column = new VBox(1);
+            column.getChildren().addAll(StatusLabels.of(cell.status()));
+            column.getChildren().add(node);
+            return asColumn(column);
         }
     }
 }

@@ -83,9 +83,9 @@ final class Guides {
                                     + " for a state from which the cluster does not recover.",
                             window -> !window.counterexamples().entriesProperty().get().isEmpty()),
                     Instruction.last(
-                            "The leader has lost its majority, but a follower that hears it"
-                                    + " grants no pre-vote. To try an election yourself, click"
-                                    + " *Explore the stalled state* above the trace."));
+                            "The leader cannot hear a majority, but its heartbeats keep the"
+                                + " followers from electing another. To try an election yourself,"
+                                + " click *Explore the stalled state* above the trace."));
 
     static final List<Instruction> CHECK_AND_EXPORT =
             List.of(

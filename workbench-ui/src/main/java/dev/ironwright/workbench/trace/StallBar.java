@@ -5,6 +5,7 @@ import atlantafx.base.theme.Styles;
 import dev.ironwright.invariants.report.StallMarks;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.document.StallWriter;
+import dev.ironwright.invariants.report.overview.LoopFocus;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
@@ -15,7 +16,8 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 
-/// Names the step after which recovery failed and the faults that last, as links that select them.
+/// Names the condition that keeps failing in a stall, the step after which recovery failed and the
+/// faults that last, with links that select their steps.
 public final class StallBar extends HBox {
     private final TraceViewModel viewModel;
     private final FlowPane marksPane = new FlowPane(6, 0);
@@ -35,7 +37,9 @@ public final class StallBar extends HBox {
         exploreButton.setMinWidth(USE_PREF_SIZE);
         exploreButton.setOnAction(_ -> {
             var trace = viewModel.displayedTraceProperty().get().orElseThrow();
-            viewModel.selectState(trace.openingStateIndex());
+            // The run of a suspected stall may leave the bounds.
+            viewModel.selectState(
+                    Math.min(trace.openingStateIndex(), trace.withinBounds().length() - 1));
             exploreSelection.run();
         });
         marksPane.setAlignment(Pos.CENTER_LEFT);
@@ -53,22 +57,44 @@ public final class StallBar extends HBox {
     }
 
     private void showMarks(DisplayedTrace trace, StallMarks marks) {
-        var opening =
-                trace.outcome() == DisplayedTrace.TraceOutcome.SUSPECTED_STALL
-                        ? "Suspected stall, not a verdict. No fair run recovered"
-                        : "No fair run recovered";
         var nodes = marksPane.getChildren();
-        nodes.setAll(new Label(opening + " from"), stepLink(trace, marks.start()));
-        if (marks.lastingFaults().contains(marks.start())) {
-            nodes.add(new Label("That fault lasts."));
+        nodes.clear();
+        int focus = trace.openingStateIndex();
+        if (trace.outcome() == DisplayedTrace.TraceOutcome.SUSPECTED_STALL) {
+            nodes.add(new Label("Suspected stall, not a verdict."));
+        }
+        if (focus > 0 && LoopFocus.ignoresPacket(trace.trace(), focus)) {
+            var condition = new Label();
+            condition.setId("stall-condition");
+            condition.setMnemonicParsing(false);
+            condition
+                    .textProperty()
+                    .bind(
+                            viewModel
+                                    .valueOrigins()
+                                    .failingConditionProperty()
+                                    .map(it -> it.isEmpty() ? "" : "Reason: " + it + "."));
+            nodes.addAll(phrase("A packet is ignored at", trace, focus), condition);
+        }
+        if (!marks.lastingFaults().contains(marks.start())) {
+            nodes.add(phrase("No fair run recovered from", trace, marks.start()));
         }
         for (int fault : marks.lastingFaults()) {
-            if (fault != marks.start()) {
-                var phrase = new HBox(6, new Label("Lasting fault at"), stepLink(trace, fault));
-                phrase.setAlignment(Pos.CENTER_LEFT);
-                nodes.add(phrase);
-            }
+            var opening =
+                    fault == marks.start()
+                            ? "No fair run recovered from the lasting fault at"
+                            : "Lasting fault at";
+            nodes.add(phrase(opening, trace, fault));
         }
+    }
+
+    private HBox phrase(String opening, DisplayedTrace trace, int stateIndex) {
+        var label = new Label(opening);
+        label.setMinWidth(USE_PREF_SIZE);
+        var phrase = new HBox(6, label, stepLink(trace, stateIndex));
+        phrase.setAlignment(Pos.CENTER_LEFT);
+        phrase.maxWidthProperty().bind(marksPane.widthProperty());
+        return phrase;
     }
 
     private Button stepLink(DisplayedTrace trace, int stateIndex) {

@@ -16,9 +16,12 @@ import dev.ironwright.workbench.trace.detail.NetworkView;
 import dev.ironwright.workbench.trace.detail.ProofChainsView;
 import dev.ironwright.workbench.trace.detail.StateView;
 import dev.ironwright.workbench.trace.detail.TraceCodePane;
+import dev.ironwright.workbench.trace.detail.ValueOriginBar;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.workbench.trace.sequence.SequenceDiagramView;
 
 import javafx.beans.value.ObservableValue;
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -40,10 +43,14 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 
 /// The Trace page: states, diagrams, and the code of the selected step and of the claim.
 /// The arrow keys step through the trace from anywhere on the page.
 public final class TraceView extends StackPane {
+
+    private static final PseudoClass VIOLATED = PseudoClass.getPseudoClass("violated");
+    private static final PseudoClass NOT_INDUCTIVE = PseudoClass.getPseudoClass("not-inductive");
 
     private final TraceViewModel viewModel;
     private final Tab atomicStepsTab;
@@ -91,7 +98,11 @@ public final class TraceView extends StackPane {
                         alternativeDiagrams,
                         new CompareMenu(viewModel, compareWithFileCommand),
                         stateCommands);
-        codePane = new TraceCodePane(viewModel.codeViewModel(), new CorrectionBar(viewModel));
+        var codeBars =
+                new VBox(
+                        new ValueOriginBar(viewModel.valueOrigins(), this),
+                        new CorrectionBar(viewModel));
+        codePane = new TraceCodePane(viewModel.codeViewModel(), viewModel.valueOrigins(), codeBars);
         visibleProperty().subscribe(viewModel.codeViewModel()::setVisible);
         comparisonPanes =
                 List.of(new ComparisonView(viewModel, palette, sequenceView), comparisonTabs());
@@ -107,6 +118,11 @@ public final class TraceView extends StackPane {
                 .subscribe(shownTrace -> {
                     Panes.setShown(placeholder, shownTrace.isEmpty());
                     Panes.setShown(mainSplit, shownTrace.isPresent());
+                    var outcome = shownTrace.map(DisplayedTrace::outcome).orElse(null);
+                    pseudoClassStateChanged(
+                            VIOLATED, outcome == DisplayedTrace.TraceOutcome.VIOLATED);
+                    pseudoClassStateChanged(
+                            NOT_INDUCTIVE, outcome == DisplayedTrace.TraceOutcome.NOT_INDUCTIVE);
                     positionDividersOnce();
                 });
         viewModel
@@ -330,6 +346,11 @@ public final class TraceView extends StackPane {
                                 tabs.removeAll(List.of(networkTab, atomicStepsTab));
                             }
                             showTabs(detailTabs, tabs);
+                            // If nothing runs any more, only the disabled actions explain that.
+                            if (trace.loopStartIndex()
+                                    .equals(OptionalInt.of(trace.trace().length() - 1))) {
+                                detailTabs.getSelectionModel().select(disabledActionsTab);
+                            }
                         }));
         return detailTabs;
     }
@@ -374,6 +395,9 @@ public final class TraceView extends StackPane {
                 case DOWN -> navigate(event, () -> viewModel.goToWatchChange(true));
                 default -> {}
             }
+        }
+        if (event.isAltDown() && event.getCode() == KeyCode.LEFT && !isTyping) {
+            navigate(event, viewModel.valueOrigins()::goBack);
         }
         if (event.isControlDown()
                 || event.isAltDown()

@@ -12,6 +12,7 @@ import dev.ironwright.workbench.services.Threads;
 import dev.ironwright.workbench.trace.detail.DisabledActionsViewModel;
 import dev.ironwright.workbench.trace.detail.ProofChainsViewModel;
 import dev.ironwright.workbench.trace.detail.StepCodeViewModel;
+import dev.ironwright.workbench.trace.detail.ValueOriginViewModel;
 import dev.ironwright.workbench.trace.model.AbstractTraceSelection;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import dev.ironwright.workbench.trace.model.PacketLine;
@@ -62,6 +63,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
     private final DisabledActionsViewModel disabledActionsViewModel;
     private final StepCodeViewModel codeViewModel;
     private final ProofChainsViewModel chainsViewModel;
+    private final ValueOriginViewModel valueOrigins;
 
     public TraceViewModel(
             BackendServices.DisabledActionFinder disabledActionFinder,
@@ -72,6 +74,8 @@ public final class TraceViewModel extends AbstractTraceSelection {
         codeViewModel.setVisible(false);
         chainsViewModel = new ProofChainsViewModel(threads);
         watchList = new WatchList(threads);
+        valueOrigins =
+                new ValueOriginViewModel(threads, selectedStateIndexProperty(), this::selectState);
         diagramJob = new BackgroundJob<>(threads);
         comparisonViewModel = new ComparisonViewModel(threads, this::selectInBothTraces);
         comparisonViewModel
@@ -218,11 +222,15 @@ public final class TraceViewModel extends AbstractTraceSelection {
         return chainsViewModel;
     }
 
+    public ValueOriginViewModel valueOrigins() {
+        return valueOrigins;
+    }
+
     public StepCodeViewModel codeViewModel() {
         return codeViewModel;
     }
 
-    /// Lists the traces of a search, and shows the first at its stalled or last state.
+    /// Lists the traces of a search, and shows the first at its opening state.
     public void showTraces(List<DisplayedTrace> traces) {
         displayedTrace.get().ifPresent(this::addToHistory);
         availableTraces.set(List.copyOf(traces));
@@ -348,7 +356,16 @@ public final class TraceViewModel extends AbstractTraceSelection {
     }
 
     private void loadTrace(Optional<DisplayedTrace> shownTrace) {
-        endsInFailure.set(shownTrace.filter(DisplayedTrace::endsInFailure).isPresent());
+        // A counterexample to induction may be unreachable, so its last step is not marked as
+        // wrong.
+        endsInFailure.set(
+                shownTrace
+                        .filter(it ->
+                                it.endsInFailure()
+                                        && it.outcome()
+                                                != DisplayedTrace.TraceOutcome.NOT_INDUCTIVE)
+                        .isPresent());
+        valueOrigins.showTrace(shownTrace);
         comparisonViewModel.clear();
         diagramJob.discardRun();
         stepFolding.clear();
@@ -371,11 +388,7 @@ public final class TraceViewModel extends AbstractTraceSelection {
         var rows = StepRow.rowsOf(trace, instance, Optional.of(shownTrace.get().outcome()));
         var loopStartIndex = shownTrace.get().loopStartIndex();
         var stall = shownTrace.get().stall();
-        if (loopStartIndex.isEmpty() && stall.isEmpty()) {
-            stepFolding.findRepeatedRuns(rows);
-        } else {
-            stepFolding.findLosses(shownTrace.get());
-        }
+        stepFolding.findRuns(shownTrace.get(), rows);
         if (stall.isPresent()) {
             rows = StepRow.withStall(rows, stall.get());
         }

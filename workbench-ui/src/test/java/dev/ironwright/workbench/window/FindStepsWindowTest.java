@@ -48,10 +48,10 @@ class FindStepsWindowTest {
             Fx.run(
                     window.model().trace()
                             ::selectFirstState); // Its first field is visible without scrolling.
-            window.click(".field-free");
+            window.click(".field-free .field-name");
             window.until("a value at each step", () -> window.all(".step-pinned").size() > 1);
             window.screenshot("80-pinned-field");
-            window.click(".field-pinned");
+            window.click(".field-pinned .field-name");
             window.until("none", () -> !window.shows(".step-pinned"));
         }
     }

@@ -1,7 +1,6 @@
 package dev.ironwright.workbench.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.theme.Theme;
@@ -23,34 +22,24 @@ import java.util.Optional;
 class OverviewWindowTest {
 
     @Test
-    void deepCounterexampleOpensAsItsKeySteps() throws Exception {
+    void deepCounterexampleOpensAsItsChain() throws Exception {
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
             var file = Path.of(getClass().getResource("truncates-early.itf.json").toURI());
             Fx.run(() -> window.model().open(file.toString()));
             window.until("the overview", () -> window.shows("#overview-step-19"));
-            assertEquals(9, Fx.call(() -> window.all(".overview-row").size()));
+            assertEquals(18, Fx.call(() -> window.all(".overview-row").size()));
+            assertEquals(9, Fx.call(() -> window.all(".in-chain").size()));
             assertEquals(
                     "! log [c] → []",
                     Fx.call(() -> ((Text) window.node(".overview-loss")).getText().strip()));
 
-            var source = "as in replica2's DoViewChange[view=3, log=[], lastNormal=1";
             assertTrue(
-                    Fx.call(() ->
-                            window.all(".overview-detail").stream()
-                                    .anyMatch(it -> ((Text) it).getText().contains(source))));
+                    Fx.call(() -> Nodes.containsText(window.node("#overview-step-19"), "read by")));
 
             window.click("#overview-step-12");
             assertEquals(
                     11, Fx.call(() -> window.model().trace().selectedStateIndexProperty().get()));
             LaptopScreen.capture(window, "87-overview");
-
-            assertFalse(Fx.call(() -> window.shows("#overview-step-13")));
-            window.press(KeyCode.DOWN);
-            window.until("the selected step", () -> window.shows("#overview-step-13"));
-            window.press(KeyCode.UP);
-            window.until("the step folded again", () -> !window.shows("#overview-step-13"));
-            window.click("#overview-fold-13");
-            window.until("the expanded steps", () -> window.shows("#overview-step-13"));
 
             Fx.run(() ->
                     ((MenuButton) window.node("#overview-grouping")).getItems().getLast().fire());

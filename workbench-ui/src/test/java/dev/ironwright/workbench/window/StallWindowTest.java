@@ -35,6 +35,7 @@ class StallWindowTest {
             assertEquals(TraceOutcome.LIVENESS_VIOLATED, trace.outcome());
             window.until("the fairness", () -> window.shows("#missing-fairness"));
             assertTrue(window.text("#missing-fairness").contains("tolerate lasting faults"));
+            assertTrue(Fx.call(() -> window.shows(".overview-row .host-status")));
             window.screenshot("stall");
             for (var row : Fx.call(window.model().claims().rowsProperty()::get)) {
                 assertNotEquals(ClaimVerdict.HOLDS, row.status().verdict(), row.name());
@@ -45,6 +46,8 @@ class StallWindowTest {
             assertEquals(fault, selectedIndex(window));
             window.click("#explore-stall");
             awaitExploration(window, trace.prefixTo(trace.openingStateIndex()));
+            window.until("the faults", () -> window.shows(".host-card .host-status"));
+            window.screenshot("stalled-state");
 
             assertEquals(List.of(), window.notices().notices());
         }
@@ -121,7 +124,10 @@ class StallWindowTest {
     private static DisplayedTrace awaitStall(OpenWindow window) {
         window.until("the marks", () -> window.shows("#stall") && window.shows(".overview-stall"));
         var trace = Fx.call(window.model().trace().displayedTraceProperty()::get).orElseThrow();
-        assertEquals(trace.stall().orElseThrow().start(), selectedIndex(window));
+        assertEquals(trace.openingStateIndex(), selectedIndex(window));
+        int loopStart = trace.overviewSubject().repetitionStart().orElseThrow();
+        assertTrue(selectedIndex(window) > loopStart);
+        window.until("the step's values", () -> window.shows("#step-code .path-taken"));
         return trace;
     }
 

@@ -4,15 +4,21 @@ import com.google.common.collect.Iterables;
 
 import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explanation;
+import dev.ironwright.invariants.report.flow.SourceLine;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.workbench.code.JavaTokens;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Lays out explained code for a narrow pane with a monospaced font. Indentation is halved, and
@@ -20,6 +26,9 @@ import java.util.stream.Stream;
 final class CodeListing {
     private static final int HANGING_INDENT = 4;
     private static final String NOTE_MARK = "└ ";
+    private static final String LINK_PREFIX = "link-";
+    private static final String WRITER_STYLE = "value-writer";
+    private static final String DECIDING_STYLE = "value-deciding";
 
     /// Where to wrap, best first.
     private static final List<Pattern> BREAKS =
@@ -37,13 +46,32 @@ final class CodeListing {
     /// @param styles the style classes of each character
     /// @param line the source line that the row shows or annotates
     /// @param isNumbered true for the first row of a source line
+    /// @param links the values of a note, to which the style classes refer by index
     record Row(
             String text,
             List<List<String>> styles,
             String styleClass,
             SourceFile file,
             int line,
-            boolean isNumbered) {
+            boolean isNumbered,
+            List<Explanation.Link> links) {
+        /// Returns the value that a column shows, if it can be followed.
+        Optional<Explanation.Link> linkAt(int column) {
+            return IntStream.range(0, links.size())
+                    .filter(i ->
+                            column < styles.size() && styles.get(column).contains(LINK_PREFIX + i))
+                    .mapToObj(links::get)
+                    .findFirst();
+        }
+
+        boolean isDeciding() {
+            return styles.stream().anyMatch(it -> it.contains(DECIDING_STYLE));
+        }
+
+        boolean isMarked() {
+            return styles.stream().anyMatch(it -> it.contains(WRITER_STYLE));
+        }
+
         boolean isTaken() {
             return styles.stream().anyMatch(it -> it.contains("path-taken"));
         }
@@ -70,10 +98,49 @@ final class CodeListing {
         return List.copyOf(listing.rows);
     }
 
-    /// Returns the row to scroll to the top, so that a variant's change or else the path is in view.
+    /// Marks the first of some statements that the rows show.
+    static List<Row> withMark(List<Row> rows, List<SourceLine> statements) {
+        BiPredicate<Row, SourceLine> shows =
+                (row, statement) ->
+                        row.line() == statement.number()
+                                && row.file().simpleName().equals(statement.fileName())
+                                && row.isTaken();
+        var shown =
+                statements.stream()
+                        .filter(it -> rows.stream().anyMatch(row -> shows.test(row, it)))
+                        .findFirst();
+        return Values.map(
+                rows,
+                row -> {
+                    if (shown.filter(it -> shows.test(row, it)).isEmpty()) {
+                        return row;
+                    }
+                    var styles = new ArrayList<>(row.styles());
+                    addStyle(
+                            styles.subList(
+                                    row.text().length() - row.text().stripLeading().length(),
+                                    styles.size()),
+                            WRITER_STYLE);
+                    return new Row(
+                            row.text(),
+                            styles,
+                            row.styleClass(),
+                            row.file(),
+                            row.line(),
+                            row.isNumbered(),
+                            row.links());
+                });
+    }
+
+    /// Returns the row to scroll to the top, so that the marked statement, a variant's change or
+    /// else the path is in view.
     ///
     /// @param prefersEnd whether to show the end rather than the start of a path that is too long
     static int firstRowToShow(List<Row> rows, int visibleRows, boolean prefersEnd) {
+        int marked = Iterables.indexOf(rows, Row::isMarked);
+        if (marked >= 0) {
+            return Math.max(0, marked - visibleRows / 2);
+        }
         int firstChange = Iterables.indexOf(rows, row -> row.isAdded() && row.isTaken());
         if (firstChange < 0 && rows.stream().noneMatch(Row::isAdded)) {
             firstChange = Iterables.indexOf(rows, Row::isRemoved);
@@ -102,16 +169,15 @@ final class CodeListing {
 
     private void addExcerpt(Explanation.Excerpt excerpt, ChangedLines changes) {
         var file = excerpt.file();
+        // The last condition of the outermost method decides its result.
+        var deciding =
+                excerpt.lines().stream()
+                        .flatMap(line ->
+                                line.notes().stream().map(note -> Map.entry(line.number(), note)))
+                        .filter(it -> rows.isEmpty() && it.getValue().isCondition())
+                        .reduce((_, last) -> last);
         if (!rows.isEmpty()) {
-            var title = file.simpleName() + " · " + excerpt.name();
-            addWrapped(
-                    plainRow(
-                            title,
-                            "helper-name",
-                            "helper-line",
-                            file,
-                            excerpt.lines().getFirst().number()),
-                    0);
+            addHelperTitle(excerpt);
         }
         var source =
                 excerpt.lines().stream()
@@ -154,10 +220,22 @@ final class CodeListing {
                                     : "source-line",
                             file,
                             line.number(),
-                            true),
+                            true,
+                            List.of()),
                     indent);
-            line.notes().forEach(note -> addWrapped(noteRow(note, file, line.number()), indent));
+            for (var note : line.notes()) {
+                boolean isDeciding =
+                        deciding.filter(it -> it.equals(Map.entry(line.number(), note)))
+                                .isPresent();
+                addWrapped(noteRow(note, isDeciding, file, line.number()), indent);
+            }
         }
+    }
+
+    private void addHelperTitle(Explanation.Excerpt excerpt) {
+        var title = excerpt.file().simpleName() + " · " + excerpt.name();
+        int line = excerpt.lines().getFirst().number();
+        addWrapped(plainRow(title, "helper-name", "helper-line", excerpt.file(), line), 0);
     }
 
     private int indentOf(String line, int margin) {
@@ -174,17 +252,34 @@ final class CodeListing {
                 rowStyle,
                 file,
                 line,
-                false);
+                false,
+                List.of());
     }
 
-    private static Row noteRow(Explanation.Note note, SourceFile file, int line) {
+    private static Row noteRow(
+            Explanation.Note note, boolean isDeciding, SourceFile file, int line) {
         var text = NOTE_MARK + note.text();
         var styles = new ArrayList<>(Collections.nCopies(text.length(), List.of("value-note")));
         if (note.isCondition()) {
             int start = NOTE_MARK.length() + note.prefix().length();
-            addStyle(styles.subList(start, start + note.value().length()), "value-" + note.value());
+            var result = styles.subList(start, start + note.value().length());
+            addStyle(result, "value-" + note.value());
+            if (isDeciding) {
+                addStyle(result, DECIDING_STYLE);
+            }
         }
-        return new Row(text, styles, "note-line", file, line, false);
+        for (int i = 0; i < note.links().size(); i++) {
+            var linkText = note.links().get(i).text();
+            // One name may end with another, as `self.term` ends with `term`.
+            var matcher =
+                    Pattern.compile("(?<= )" + Pattern.quote(linkText) + "(?=$|[,: ])")
+                            .matcher(text);
+            if (matcher.find()) {
+                addStyle(styles.subList(matcher.start(), matcher.end()), "value-link");
+                addStyle(styles.subList(matcher.start(), matcher.end()), LINK_PREFIX + i);
+            }
+        }
+        return new Row(text, styles, "note-line", file, line, false, note.links());
     }
 
     private static void addStyle(List<List<String>> styles, String styleClass) {
@@ -206,7 +301,8 @@ final class CodeListing {
                             row.styleClass(),
                             row.file(),
                             row.line(),
-                            row.isNumbered() && start == 0));
+                            row.isNumbered() && start == 0,
+                            row.links()));
             start = end;
         }
     }

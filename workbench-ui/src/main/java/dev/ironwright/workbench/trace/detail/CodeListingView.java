@@ -1,15 +1,22 @@
 package dev.ironwright.workbench.trace.detail;
 
+import com.google.common.collect.Iterables;
+
 import dev.ironwright.invariants.report.explain.ChangedLines;
 import dev.ironwright.invariants.report.explain.Explanation;
+import dev.ironwright.invariants.report.flow.SourceLine;
 import dev.ironwright.workbench.code.EditSourceEvent;
 import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.FollowValueEvent;
 
 import javafx.application.Platform;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
@@ -18,6 +25,7 @@ import org.fxmisc.flowless.VirtualizedScrollPane;
 import org.fxmisc.richtext.CodeArea;
 import org.fxmisc.richtext.model.ReadOnlyStyledDocumentBuilder;
 import org.fxmisc.richtext.model.StyleSpansBuilder;
+import org.fxmisc.richtext.model.TwoDimensional;
 
 import java.util.Collection;
 import java.util.List;
@@ -37,12 +45,17 @@ final class CodeListingView extends StackPane {
     /// Generated code has no values to read on the way, so it opens where the step ended.
     private final boolean showsEndOfPath;
 
+    private final boolean showsResult;
+
     private Explanation explanation = new Explanation(List.of());
     private ChangedLines changes = ChangedLines.NONE;
     private List<CodeListing.Row> rows = List.of();
+    private List<SourceLine> markedStatements = List.of();
 
     /// @param leadsToEditor whether lines open in the editor, by an [EditSourceEvent]
-    CodeListingView(String title, boolean leadsToEditor) {
+    /// @param showsResult whether the listing opens at the condition that decides a claim
+    CodeListingView(String title, boolean leadsToEditor, boolean showsResult) {
+        this.showsResult = showsResult;
         showsEndOfPath = !leadsToEditor;
         getStyleClass().add("code-box");
         setMinSize(0, 0);
@@ -73,6 +86,14 @@ final class CodeListingView extends StackPane {
                         codeArea.deselect();
                     }
                 });
+        codeArea.addEventHandler(MouseEvent.MOUSE_CLICKED, this::followClickedValue);
+        codeArea.addEventFilter(
+                KeyEvent.KEY_PRESSED,
+                event -> {
+                    if (event.getCode() == KeyCode.ENTER) {
+                        follow(codeArea.getCaretPosition(), codeArea.localToScreen(0, 0));
+                    }
+                });
         var editItem = new MenuItem("Edit this line");
         editItem.setOnAction(_ -> editCaretLine());
         editItem.setVisible(leadsToEditor);
@@ -89,6 +110,31 @@ final class CodeListingView extends StackPane {
         render();
     }
 
+    void markStatement(List<SourceLine> statements) {
+        markedStatements = statements;
+        render();
+    }
+
+    private void followClickedValue(MouseEvent event) {
+        if (event.getButton() == MouseButton.PRIMARY
+                && event.isStillSincePress()
+                && event.getClickCount() == 1) {
+            codeArea.hit(event.getX(), event.getY())
+                    .getCharacterIndex()
+                    .ifPresent(
+                            it -> follow(it, new Point2D(event.getScreenX(), event.getScreenY())));
+        }
+    }
+
+    private void follow(int offset, Point2D screenPosition) {
+        var position = codeArea.offsetToPosition(offset, TwoDimensional.Bias.Forward);
+        if (position.getMajor() < rows.size()) {
+            rows.get(position.getMajor())
+                    .linkAt(position.getMinor())
+                    .ifPresent(it -> fireEvent(new FollowValueEvent(it.origins(), screenPosition)));
+        }
+    }
+
     private void editCaretLine() {
         if (!rows.isEmpty()) {
             var row = rows.get(codeArea.getCurrentParagraph());
@@ -97,11 +143,10 @@ final class CodeListingView extends StackPane {
     }
 
     private void render() {
+        int columns = (int) (getWidth() / CHARACTER_WIDTH) - RESERVED_COLUMNS;
         var newRows =
-                CodeListing.layOut(
-                        explanation,
-                        changes,
-                        (int) (getWidth() / CHARACTER_WIDTH) - RESERVED_COLUMNS);
+                CodeListing.withMark(
+                        CodeListing.layOut(explanation, changes, columns), markedStatements);
         if (getWidth() == 0 || newRows.isEmpty() || newRows.equals(rows)) {
             return;
         }
@@ -121,8 +166,10 @@ final class CodeListingView extends StackPane {
     }
 
     private void scrollToPath() {
-        codeArea.showParagraphAtTop(
-                CodeListing.firstRowToShow(rows, (int) (getHeight() / ROW_HEIGHT), showsEndOfPath));
+        int visibleRows = (int) (getHeight() / ROW_HEIGHT);
+        int first = CodeListing.firstRowToShow(rows, visibleRows, showsEndOfPath);
+        int deciding = showsResult ? Iterables.indexOf(rows, CodeListing.Row::isDeciding) : -1;
+        codeArea.showParagraphAtTop(deciding < 0 ? first : Math.max(0, deciding - visibleRows / 2));
     }
 
     private Node createLineNumber(int index) {

@@ -1,8 +1,10 @@
 package dev.ironwright.workbench.trace.detail;
 
+import dev.ironwright.invariants.report.flow.ValueLocation;
+import dev.ironwright.invariants.report.flow.ValuePath;
 import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.FollowValueEvent;
 import dev.ironwright.workbench.controls.Panes;
-import dev.ironwright.workbench.platform.Shortcut;
 import dev.ironwright.workbench.trace.model.FieldDiff;
 import dev.ironwright.workbench.trace.model.StateCard;
 import dev.ironwright.workbench.trace.model.TraceSelection;
@@ -11,6 +13,7 @@ import dev.ironwright.workbench.trace.model.WatchList;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Hyperlink;
@@ -47,9 +50,8 @@ public final class StateView extends VBox {
     /// Shared by all fields, because each tooltip is a separate window.
     private final Tooltip watchTooltip =
             Buttons.createTooltip(
-                    "Click to watch or stop watching this field. "
-                            + Shortcut.withModifier("click")
-                            + " goes to its last change.");
+                    "Click the name to watch or stop watching this field, or the value to go to the"
+                            + " step that wrote it.");
 
     private final ScrollPane scrollPane = new ScrollPane(cardsBox);
 
@@ -259,28 +261,64 @@ public final class StateView extends VBox {
                                 .addAll(
                                         styledText(truncate(oldValue), "field-before"),
                                         styledText(" → ", "field-sign")));
+        int valueStart = textFlow.getChildren().size();
         addValue(textFlow, field.valueText());
+        if (watchList.isPresent()
+                && card.isWatchable()
+                && field.changeKind() != FieldDiff.ChangeKind.REMOVED) {
+            linkValue(textFlow, valueStart, card.pathOf(field), field);
+        }
         if (field.nestingDepth() == 0 && !field.name().isEmpty() && card.isWatchable()) {
             watchList.ifPresent(presentWatchList ->
                     makeWatchable(
                             textFlow,
                             presentWatchList,
-                            card.watchVariableName() + "." + field.name()));
+                            card.watchVariableName() + "." + field.name(),
+                            card.pathOf(field)));
         }
         return textFlow;
     }
 
+    /// Makes the value follow its origin when it is clicked, and each element of it its own.
+    private void linkValue(TextFlow line, int valueIndex, ValuePath path, FieldDiff field) {
+        var nodes = line.getChildren();
+        var text = field.valueText();
+        if (field.elements().isEmpty() || text.length() > MAX_UNTRUNCATED_LENGTH) {
+            FollowValueEvent.fireOnClick(nodes.get(valueIndex), locationOf(path));
+            return;
+        }
+        nodes.remove(valueIndex);
+        int end = 0;
+        for (var element : field.elements().entrySet()) {
+            int start = text.indexOf(element.getValue(), end + 1);
+            if (start >= 0) {
+                nodes.add(valueLink(text.substring(end, start), path));
+                nodes.add(valueLink(element.getValue(), path.with(element.getKey())));
+                end = start + element.getValue().length();
+            }
+        }
+        nodes.add(valueLink(text.substring(end), path));
+    }
+
+    private Text valueLink(String content, ValuePath path) {
+        var text = styledText(content, "field-value");
+        FollowValueEvent.fireOnClick(text, locationOf(path));
+        return text;
+    }
+
+    private ValueLocation locationOf(ValuePath path) {
+        return new ValueLocation(traceSelection.selectedStateIndexProperty().get(), path);
+    }
+
     /// Makes a click on the line add the field to the watch list, or remove it. Ctrl+click goes
     /// to the step that last changed the field.
-    private void makeWatchable(TextFlow fieldRow, WatchList watchList, String fieldExpression) {
+    private void makeWatchable(
+            TextFlow fieldRow, WatchList watchList, String fieldExpression, ValuePath path) {
         fieldRow.getStyleClass()
                 .add(watchList.isWatched(fieldExpression) ? "field-pinned" : "field-free");
         fieldRow.setOnMouseClicked(event -> {
             if (event.isShortcutDown()) {
-                watchList.findLastChange(
-                        fieldExpression,
-                        traceSelection.selectedStateIndexProperty().get(),
-                        traceSelection::selectState);
+                fireEvent(new FollowValueEvent(List.of(locationOf(path)), Point2D.ZERO));
             } else if (event.isStillSincePress()) { // A drag selects text instead.
                 watchList.toggleWatch(fieldExpression);
             }

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.trace.detail;
 
+import dev.ironwright.invariants.report.flow.SourceLine;
 import dev.ironwright.workbench.code.EditSourceEvent;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
@@ -20,6 +21,8 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.feather.Feather;
 
+import java.util.List;
+
 /// Shows the code of a step or a claim, with the path taken and its values if they are known.
 public final class StepCodeView extends VBox {
 
@@ -28,6 +31,7 @@ public final class StepCodeView extends VBox {
     private final StackPane bodyPane = new StackPane();
     private final Button editLink = Buttons.linkButton("Edit", this::editFirstLine);
     private boolean leadsToEditor;
+    private boolean showsClaim;
 
     /// Created on first use, because creating an editor would slow down startup.
     private @Nullable CodeListingView editor;
@@ -40,6 +44,7 @@ public final class StepCodeView extends VBox {
 
     private final String title;
     private @Nullable StepCodeLocation currentLocation;
+    private List<SourceLine> markedStatements = List.of();
 
     /// @param debounceMillis the debounce time in milliseconds. Code is slow to render, so fast
     /// navigation should not wait for it, nor for two panes at once.
@@ -70,8 +75,14 @@ public final class StepCodeView extends VBox {
     }
 
     /// Creates a view of the model's code, whose lines lead to the editor by an [EditSourceEvent].
-    public static StepCodeView ofModel(ObservableValue<StepCodeLocation> codeLocation) {
-        var view = new StepCodeView("Step", codeLocation, 50);
+    /// It marks the statement that wrote the followed value.
+    public static StepCodeView ofModel(StepCodeViewModel code, ValueOriginViewModel origins) {
+        var view = new StepCodeView("Step", code.modelCodeLocationProperty(), 50);
+        origins.originProperty()
+                .subscribe(origin ->
+                        view.markStatement(
+                                origin.map(ValueOriginViewModel.Origin::statements)
+                                        .orElse(List.of())));
         view.setId("step-code");
         view.leadsToEditor = true;
         return view;
@@ -80,6 +91,7 @@ public final class StepCodeView extends VBox {
     static StepCodeView ofClaim(ObservableValue<StepCodeLocation> codeLocation) {
         var view = new StepCodeView("Claim in the last state", codeLocation, 100);
         view.setId("claim-code");
+        view.showsClaim = true;
         view.editLink.setId("edit-claim");
         view.leadsToEditor = true;
         return view;
@@ -88,6 +100,13 @@ public final class StepCodeView extends VBox {
     /// Adds a control to the end of the header.
     void addToHeader(Node control) {
         header.getChildren().addAll(Panes.spacer(), control);
+    }
+
+    private void markStatement(List<SourceLine> statements) {
+        markedStatements = statements;
+        if (editor != null) {
+            editor.markStatement(statements);
+        }
     }
 
     private void editFirstLine() {
@@ -124,7 +143,8 @@ public final class StepCodeView extends VBox {
 
     private void showListing(StepCodeLocation.Available code) {
         if (editor == null) {
-            editor = new CodeListingView(title, leadsToEditor);
+            editor = new CodeListingView(title, leadsToEditor, showsClaim);
+            editor.markStatement(markedStatements);
             bodyPane.getChildren().addFirst(editor);
         }
         editor.setVisible(true);

@@ -30,12 +30,12 @@ public final class TraceCodePane extends VBox {
     private final StepCodeView generatedView;
     private final ToggleButton generatedButton = new ToggleButton("Show generated code");
 
-    public TraceCodePane(StepCodeViewModel viewModel, Node correctionBar) {
+    public TraceCodePane(StepCodeViewModel viewModel, ValueOriginViewModel origins, Node bars) {
         this.viewModel = viewModel;
         generatedButton
                 .selectedProperty()
                 .bindBidirectional(viewModel.showsGeneratedCodeProperty());
-        stepView = StepCodeView.ofModel(viewModel.modelCodeLocationProperty());
+        stepView = StepCodeView.ofModel(viewModel, origins);
         claimView = StepCodeView.ofClaim(viewModel.claimCodeLocationProperty());
         generatedView =
                 new StepCodeView(
@@ -68,7 +68,7 @@ public final class TraceCodePane extends VBox {
         fairnessLabel.setMinHeight(USE_PREF_SIZE);
         fairnessLabel.textProperty().bind(viewModel.fairnessProperty());
         viewModel.fairnessProperty().subscribe(it -> Panes.setShown(fairnessLabel, !it.isEmpty()));
-        getChildren().addAll(correctionBar, fairnessLabel, split, failureLabel);
+        getChildren().addAll(bars, fairnessLabel, split, failureLabel);
         // The headers must not limit the zoom of the window.
         setMinSize(120, 0);
         split.setMinWidth(0);
@@ -77,6 +77,7 @@ public final class TraceCodePane extends VBox {
         viewModel.claimCodeLocationProperty().subscribe(_ -> updatePanes());
         viewModel.generationFailureProperty().subscribe(_ -> updatePanes());
         viewModel.lastStateProperty().subscribe(_ -> updatePanes());
+        viewModel.runsActionProperty().subscribe(_ -> updatePanes());
         heightProperty().subscribe(_ -> Platform.runLater(this::updatePanes));
     }
 
@@ -106,8 +107,13 @@ public final class TraceCodePane extends VBox {
                 viewModel.claimCodeLocationProperty().get() instanceof StepCodeLocation.Available;
         boolean hasRoom = !showsGenerated || getHeight() >= HEIGHT_FOR_THREE_PANES;
         Panes.setShown(failureLabel, generatedButton.isSelected() && hasFailed);
-        var panes = new ArrayList<Node>(List.of(stepView));
-        if (showsGenerated) {
+        // A trace can open at a fault or a tick, which has no code.
+        boolean showsOnlyClaim =
+                hasClaim
+                        && viewModel.lastStateProperty().get()
+                        && !viewModel.runsActionProperty().get();
+        var panes = new ArrayList<Node>(showsOnlyClaim ? List.of() : List.of(stepView));
+        if (showsGenerated && !showsOnlyClaim) {
             panes.add(generatedView);
         }
         if (hasClaim && (hasRoom || viewModel.lastStateProperty().get())) {
@@ -124,7 +130,7 @@ public final class TraceCodePane extends VBox {
             requestFocus();
         }
         split.getItems().retainAll(panes);
-        for (int i = 1; i < panes.size(); i++) {
+        for (int i = 0; i < panes.size(); i++) {
             if (!split.getItems().contains(panes.get(i))) {
                 split.getItems().add(i, panes.get(i));
             }

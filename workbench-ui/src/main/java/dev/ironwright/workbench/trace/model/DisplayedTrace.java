@@ -2,6 +2,7 @@ package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.AbstractRun;
 import dev.ironwright.explorer.Report;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.intervention.ManualExecution;
@@ -13,6 +14,7 @@ import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.diagram.SequenceDiagram;
 import dev.ironwright.invariants.report.diagram.SequenceDiagramBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.invariants.report.overview.LoopFocus;
 import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.invariants.report.text.AnsiStyle;
 import dev.ironwright.invariants.report.text.TraceText;
@@ -81,13 +83,32 @@ public record DisplayedTrace(
     }
 
     public TraceOverview.Subject overviewSubject() {
+        var interventions = injectedFaults.map(it -> it.execution().interventionsByState());
+        // The closest approach to a goal does not reach it, so no value decides it.
+        var decidedClaim = claimName.filter(_ -> outcome != TraceOutcome.CLOSEST_TO_GOAL);
         return new TraceOverview.Subject(
-                configuredModel.instance(), trace, claimName, loopStartIndex, stall);
+                configuredModel.instance(),
+                trace,
+                decidedClaim,
+                loopStartIndex,
+                stall,
+                interventions.orElse(List.of()));
     }
 
-    /// Returns the index of the state that is selected first: the stalled state, or else the last.
+    /// Returns the index of the state that is selected first. In a lasso or a stall, it follows the
+    /// step that explains the loop. A trace without a claim to show opens at its last action.
     public int openingStateIndex() {
-        return stall.map(StallMarks::start).orElse(trace.length() - 1);
+        var loopStart = overviewSubject().repetitionStart();
+        int index = trace.length() - 1;
+        if (loopStart.isPresent()) {
+            return LoopFocus.find(trace, loopStart.getAsInt()).orElse(index);
+        }
+        while (claimName.isEmpty()
+                && index > 0
+                && trace.transitions().get(index - 1).step() instanceof Step.Environmental) {
+            index--;
+        }
+        return index;
     }
 
     /// Returns the steps that lead to a state.
@@ -97,7 +118,9 @@ public record DisplayedTrace(
 
     /// Returns the trace without the fair run of a suspected stall, which may leave the bounds.
     public Trace withinBounds() {
-        return outcome == TraceOutcome.SUSPECTED_STALL ? prefixTo(openingStateIndex()) : trace;
+        return outcome == TraceOutcome.SUSPECTED_STALL
+                ? prefixTo(stall.map(StallMarks::start).orElse(trace.length() - 1))
+                : trace;
     }
 
     /// Returns the sequence diagram, with the injected faults and the cycle. Runs model code.

@@ -4,9 +4,12 @@ import dev.ironwright.invariants.report.ValueDiff;
 import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.ValueTree;
 import dev.ironwright.invariants.report.ValueTrees;
+import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// One line of a state diff: a record component, map entry or collection element.
@@ -15,12 +18,26 @@ import java.util.Optional;
 /// @param name the label, which may be empty for an element
 /// @param valueText the new value, the old value if removed, or empty for a heading
 /// @param oldValueText the old value, if it changed
+/// @param selectors the parts of the value's [ValuePath]
+/// @param elements the text of each element or entry in `valueText`, by its selector
 public record FieldDiff(
         int nestingDepth,
         String name,
         String valueText,
         Optional<String> oldValueText,
-        ChangeKind changeKind) {
+        ChangeKind changeKind,
+        List<String> selectors,
+        Map<String, String> elements) {
+
+    /// Creates a line whose value is not a part of a state.
+    public FieldDiff(
+            int nestingDepth,
+            String name,
+            String valueText,
+            Optional<String> oldValueText,
+            ChangeKind changeKind) {
+        this(nestingDepth, name, valueText, oldValueText, changeKind, List.of(), Map.of());
+    }
 
     /// How a step changed a value.
     public enum ChangeKind {
@@ -49,20 +66,53 @@ public record FieldDiff(
         var diff = new ValueDiff("", "", ValueTrees.of(oldValue), ValueTrees.of(stateAfter));
         var childDiffs = diff.childDiffs();
         boolean shouldExpand = isOrdinaryRecord && (diff.isUnchanged() || !childDiffs.isEmpty());
-        (shouldExpand ? childDiffs : List.of(diff))
-                .forEach(childDiff -> addFieldDiffs(0, childDiff, fieldDiffs));
+        if (shouldExpand) {
+            childDiffs.forEach(
+                    it -> addFieldDiffs(0, it, List.of(selectorOf(diff, it)), fieldDiffs));
+        } else {
+            addFieldDiffs(0, diff, List.of(), fieldDiffs);
+        }
         return fieldDiffs;
     }
 
+    private static String selectorOf(ValueDiff parent, ValueDiff child) {
+        return switch (parent.unwrappedValue()) {
+            case ValueTree.RecordFields _ -> "." + child.name();
+            case ValueTree.ElementSet _ -> "{" + ValueText.format(child.newOrOldValue()) + "}";
+            default -> "[" + child.name() + "]";
+        };
+    }
+
+    private static Map<String, String> elementsOf(ValueTree value) {
+        var whole = new ValueDiff("", "", value, value);
+        var elements = new LinkedHashMap<String, String>();
+        if (!(whole.unwrappedValue() instanceof ValueTree.RecordFields)) {
+            var isMap = whole.unwrappedValue() instanceof ValueTree.SortedMapValue;
+            whole.childDiffs()
+                    .forEach(it ->
+                            elements.put(
+                                    selectorOf(whole, it),
+                                    (isMap ? it.name() + ": " : "")
+                                            + ValueText.format(it.newOrOldValue())));
+        }
+        return elements;
+    }
+
     private static void addFieldDiffs(
-            int nestingDepth, ValueDiff diff, List<FieldDiff> fieldDiffs) {
+            int nestingDepth, ValueDiff diff, List<String> selectors, List<FieldDiff> fieldDiffs) {
         var newValueText = ValueText.format(diff.newOrOldValue());
         var oldTree = diff.oldValue();
         if (oldTree == null || diff.newValue() == null) {
             var changeKind = oldTree == null ? ChangeKind.ADDED : ChangeKind.REMOVED;
             fieldDiffs.add(
                     new FieldDiff(
-                            nestingDepth, diff.name(), newValueText, Optional.empty(), changeKind));
+                            nestingDepth,
+                            diff.name(),
+                            newValueText,
+                            Optional.empty(),
+                            changeKind,
+                            selectors,
+                            Map.of()));
             return;
         }
         var oldValue =
@@ -87,10 +137,27 @@ public record FieldDiff(
         fieldDiffs.add(
                 childDiffs.isEmpty()
                         ? new FieldDiff(
-                                nestingDepth, diff.name(), newValueText, oldValue, changeKind)
+                                nestingDepth,
+                                diff.name(),
+                                newValueText,
+                                oldValue,
+                                changeKind,
+                                selectors,
+                                elementsOf(diff.newOrOldValue()))
                         : new FieldDiff(
-                                nestingDepth, diff.name(), "", Optional.empty(), changeKind));
-        childDiffs.forEach(childDiff -> addFieldDiffs(nestingDepth + 1, childDiff, fieldDiffs));
+                                nestingDepth,
+                                diff.name(),
+                                "",
+                                Optional.empty(),
+                                changeKind,
+                                selectors,
+                                Map.of()));
+        childDiffs.forEach(it ->
+                addFieldDiffs(
+                        nestingDepth + 1,
+                        it,
+                        Values.append(selectors, selectorOf(diff, it)),
+                        fieldDiffs));
     }
 
     /// True when anything changed.

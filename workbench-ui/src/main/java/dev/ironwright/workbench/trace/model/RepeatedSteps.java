@@ -1,8 +1,10 @@
 package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Trace;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -31,7 +33,7 @@ public record RepeatedSteps(
     /// one.
     public static List<RepeatedSteps> findAll(List<StepRow> rows) {
         var stepActionNames =
-                rows.stream().map(row -> row.title().replaceFirst("\\(.*", "")).toList();
+                rows.stream().map(row -> row.title().replaceFirst("\\(.*| \\d+$", "")).toList();
         var repeatedRuns = new ArrayList<RepeatedSteps>();
         int startIndex = 1;
         while (startIndex < stepActionNames.size() - MIN_STEP_COUNT) {
@@ -51,25 +53,44 @@ public record RepeatedSteps(
         return repeatedRuns;
     }
 
-    /// Returns the runs of lost packets, without the steps that mark a stall or delimit a loop.
-    static List<RepeatedSteps> findLosses(DisplayedTrace shown) {
-        var transitions = shown.trace().transitions();
-        int firstLoopStep = shown.loopStartIndex().orElse(transitions.size()) + 1;
+    /// Returns the runs of lost packets and of ticks, without the steps that mark a stall, delimit
+    /// a loop or end the trace.
+    static List<RepeatedSteps> findEnvironmentRuns(DisplayedTrace shown) {
+        int last = shown.trace().length() - 1;
+        var marked =
+                List.of(shown.openingStateIndex(), shown.loopStartIndex().orElse(last) + 1, last);
+        var runs = new ArrayList<>(findTicks(shown.trace(), marked));
+        if (shown.loopStartIndex().isPresent() || shown.stall().isPresent()) {
+            runs.addAll(findRunsOf(Step.Drop.class, StepRow.LOSS_TITLE, shown.trace(), marked));
+        }
+        runs.sort(Comparator.comparingInt(RepeatedSteps::firstStepIndex));
+        return runs;
+    }
+
+    /// Returns the runs of ticks, which exclude the marked steps.
+    public static List<RepeatedSteps> findTicks(Trace trace, List<Integer> marked) {
+        return findRunsOf(Step.Tick.class, "tick", trace, marked);
+    }
+
+    private static List<RepeatedSteps> findRunsOf(
+            Class<? extends Step> kind, String title, Trace trace, List<Integer> marked) {
         var runs = new ArrayList<RepeatedSteps>();
         int first = 1;
-        for (int step = 1; step <= transitions.size(); step++) {
-            boolean isMarked =
-                    step == shown.openingStateIndex()
-                            || step == firstLoopStep
-                            || step == transitions.size();
-            if (isMarked || !(transitions.get(step - 1).step() instanceof Step.Drop)) {
+        for (int step = 1; step <= trace.length(); step++) {
+            if (step == trace.length()
+                    || marked.contains(step)
+                    || !kind.isInstance(trace.transitions().get(step - 1).step())) {
                 if (step - first >= MIN_REPETITIONS) {
-                    runs.add(new RepeatedSteps(first, step - 1, List.of(StepRow.LOSS_TITLE)));
+                    runs.add(new RepeatedSteps(first, step - 1, List.of(title)));
                 }
                 first = step + 1;
             }
         }
         return runs;
+    }
+
+    boolean overlaps(RepeatedSteps other) {
+        return contains(other.firstStepIndex) || other.contains(firstStepIndex);
     }
 
     /// Returns the length of the repeating pattern of action names that starts at

@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.report.flow.ValuePath;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.Environment;
@@ -30,6 +31,17 @@ public record StateCard(String name, int roleIndex, List<FieldDiff> fieldDiffs) 
             case GHOST_CARD_NAME -> WatchedExpression.GHOST_VARIABLE;
             default -> name;
         };
+    }
+
+    /// Returns the path of the value in one of the lines of a watchable card.
+    public ValuePath pathOf(FieldDiff field) {
+        var owner =
+                switch (name) {
+                    case SHARED_CARD_NAME -> ValuePath.SHARED;
+                    case GHOST_CARD_NAME -> ValuePath.GHOST;
+                    default -> name;
+                };
+        return new ValuePath(owner, Optional.empty(), field.selectors());
     }
 
     public boolean hasChanges() {

@@ -1,5 +1,9 @@
 package dev.ironwright.workbench.trace.model;
 
+import dev.ironwright.protocols.Values;
+
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,14 +16,19 @@ public final class StepFolding {
     private List<RepeatedSteps> collapsedRuns = List.of();
     private final Set<RepeatedSteps> expandedRuns = new HashSet<>();
 
-    public void findRepeatedRuns(List<StepRow> rows) {
-        repeatedRuns = RepeatedSteps.findAll(rows);
-        updateCollapsedRuns();
-    }
-
-    /// Collapses only lost packets, for a trace whose repetitions are the point.
-    public void findLosses(DisplayedTrace trace) {
-        repeatedRuns = RepeatedSteps.findLosses(trace);
+    /// Repeated actions stay expanded in a lasso or a stall, whose repetitions are the point.
+    public void findRuns(DisplayedTrace trace, List<StepRow> rows) {
+        boolean repeats = trace.loopStartIndex().isPresent() || trace.stall().isPresent();
+        var environmentRuns = RepeatedSteps.findEnvironmentRuns(trace);
+        var runs = new ArrayList<>(environmentRuns);
+        if (!repeats) {
+            runs.addAll(
+                    Values.filter(
+                            RepeatedSteps.findAll(rows),
+                            it -> environmentRuns.stream().noneMatch(it::overlaps)));
+        }
+        runs.sort(Comparator.comparingInt(RepeatedSteps::firstStepIndex));
+        repeatedRuns = List.copyOf(runs);
         updateCollapsedRuns();
     }
 

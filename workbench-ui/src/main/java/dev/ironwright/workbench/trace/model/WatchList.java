@@ -11,7 +11,6 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /// The watch expressions evaluated at every step of a trace. They carry over to the next trace.
@@ -124,14 +123,6 @@ public final class WatchList {
                         .map(it -> WatchedExpression.unevaluated(it.expression()))
                         .toList());
         watches.get().forEach(it -> evaluate(it.expression()));
-    }
-
-    /// Finds the step, up to `stepIndex`, that gave an expression its value there. Passes 0 if
-    /// the value has never changed.
-    public void findLastChange(String expression, int stepIndex, IntConsumer onFound) {
-        evaluate(
-                expression,
-                watch -> onFound.accept(watch.lastChangeBefore(stepIndex + 1).orElse(0)));
     }
 
     private void evaluate(String expression) {
