@@ -75,12 +75,15 @@ class OverviewTest {
         var seen = browser.evaluate(page, BROWSE);
         assertEquals(String.join(" ", keyStepsOf(check)), seen.get("keys").getAsString());
         assertTrue(seen.get("code").getAsString().contains("CopyEntry"));
-        var links =
-                check.out()
-                        .lines()
+        var links = seen.get("links").getAsString().lines().toList();
+        var printed = check.out().replaceAll("\\R  \\| {9}(?=[^ └])", " ");
+        assertEquals(
+                printed.lines()
                         .filter(it -> it.contains("└ "))
-                        .map(it -> it.substring(it.indexOf("└ ") + 2));
-        assertEquals(links.toList(), seen.get("links").getAsString().lines().toList());
+                        .map(it -> it.substring(it.indexOf("└ ") + 2))
+                        .toList(),
+                links);
+        assertEquals(6, links.size());
         assertTrue(seen.get("expands").getAsBoolean());
         assertTrue(seen.get("switches").getAsBoolean());
     }
