@@ -262,4 +262,16 @@ class PicturesTest {
                         .exportSingleFile(history),
                 UTF_8);
     }
+
+    @Test
+    void proposerIsDrawnWithTheValueThatItSent() {
+        var loaded = Loader.load("paxos:own-value");
+        var instance =
+                loaded.model().within(loaded.variant().orElseThrow().settings(), Optional.empty());
+        var report = Checker.check(instance, Plan.DEFAULT, new Control(), Progress.Listener.SILENT);
+        var states = report.verdict().counterexample().orElseThrow().states();
+        var last =
+                svg(PictureDiagram.layOutAll(StatePictures.drawStates(instance, states)).getLast());
+        assertTrue(last.contains(">proposed RED<") && last.contains(">proposed GREEN<"), last);
+    }
 }

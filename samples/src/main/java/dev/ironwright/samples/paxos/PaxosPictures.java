@@ -16,11 +16,10 @@ import dev.ironwright.samples.paxos.Paxos.Votes;
 interface PaxosPictures {
 
     /// Draws a proposer's own value, the highest vote reported to it, and its proposal.
-    record ProposerPicture(At<Proposer> proposer) implements Picture {
+    record ProposerPicture(At<Proposer> proposer, Packets<Accept> proposals) implements Picture {
         @Override
         public Shape shape() {
             var state = proposer.state();
-            var value = state.newest().map(Vote::value).orElse(state.wants());
             return column(
                     text("wants " + state.wants()).colour(state.wants()),
                     text("ballot " + state.ballot()),
@@ -28,8 +27,19 @@ interface PaxosPictures {
                             .map(this::drawReportedVote)
                             .orElse(state.promised().isEmpty() ? nothing() : box("heard no vote")),
                     state.proposed()
-                            ? box("proposed " + value).colour(value).strong()
+                            ? drawProposal()
                             : text("promises: " + state.promised().size()));
+        }
+
+        /// Reads the value from the sent packet, because a variant may choose it by another rule.
+        private Shape drawProposal() {
+            return proposals
+                    .messages()
+                    .filter(it -> it.ballot() == proposer.state().ballot())
+                    .findFirst()
+                    .map(it -> box("proposed " + it.value()).colour(it.value()))
+                    .orElse(box("proposed"))
+                    .strong();
         }
 
         private Shape drawReportedVote(Vote vote) {
