@@ -76,6 +76,21 @@ class KeptResultsTest {
         assertEquals(List.of(), messages());
     }
 
+    @Test
+    void damagedFilesAreReportedOnce() throws IOException {
+        check(SOURCE);
+        try (var files = Files.list(settingsFolder.resolve("results"))) {
+            for (var file : files.toList()) {
+                Files.writeString(file, "damaged");
+            }
+        }
+        restart();
+        assertEquals(List.of(), messages());
+        assertTrue(window.notices().notices().getFirst().text().contains("is damaged"));
+        restart();
+        assertEquals(List.of(), window.notices().notices());
+    }
+
     /// Release 0.2.0 wrote these files.
     @Test
     void upgradeKeepsTheCounterexampleButNotTheVerdict() throws IOException {

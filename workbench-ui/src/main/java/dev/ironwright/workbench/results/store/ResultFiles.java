@@ -7,16 +7,20 @@ import com.google.common.hash.Hashing;
 import dev.ironwright.invariants.internal.files.SafeFileWriter;
 
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
 
 /// A folder of bounded size with one compressed file for each key. Files are replaced
 /// atomically, so windows need no lock: the last writer wins. The gzip checksum detects damage.
@@ -27,18 +31,30 @@ record ResultFiles(Path folder, String build, long maxFolderBytes) {
     private static final int MAX_TEXT_BYTES = 32 << 20;
     private static final int BLOCK_BYTES = 4096;
 
-    /// Returns the text, or empty if the file is missing, damaged or from another build.
-    Optional<String> read(String key) {
+    /// Thrown once for a damaged file, which is renamed so that no write replaces it.
+    static final class DamagedFileException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        DamagedFileException(Path keptFile, Exception cause) {
+            super(
+                    "A file of kept results is damaged, and was renamed to %s. Run the check or proof again to restore its results."
+                            .formatted(keptFile),
+                    cause);
+        }
+    }
+
+    /// Returns the text, or empty if the file is missing or from another build.
+    Optional<String> read(String key) throws IOException {
         return readAfterHeader(key, Pattern.quote(headerOf(key)));
     }
 
-    /// Returns the text, or empty if the file is missing, damaged or in a later format.
-    Optional<String> readFromAnyBuild(String key) {
+    /// Returns the text, or empty if the file is missing or in a later format.
+    Optional<String> readFromAnyBuild(String key) throws IOException {
         return readAfterHeader(
                 key, "ironwright-results [1-%s] \\S+ %s\n".formatted(FORMAT_VERSION, digest(key)));
     }
 
-    private Optional<String> readAfterHeader(String key, String headerPattern) {
+    private Optional<String> readAfterHeader(String key, String headerPattern) throws IOException {
         try (var file = Files.newInputStream(fileOf(key));
                 var content = new GZIPInputStream(file)) {
             var text = new String(content.readNBytes(MAX_TEXT_BYTES), UTF_8);
@@ -47,9 +63,18 @@ record ResultFiles(Path folder, String build, long maxFolderBytes) {
             return isComplete && header.lookingAt()
                     ? Optional.of(text.substring(header.end()))
                     : Optional.empty();
-        } catch (IOException _) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
+        } catch (ZipException | EOFException e) {
+            throw setAside(key, e);
         }
+    }
+
+    /// Renames a damaged file, and returns the exception that reports it.
+    DamagedFileException setAside(String key, Exception cause) throws IOException {
+        var keptFile = folder.resolve(digest(key) + ".damaged");
+        Files.move(fileOf(key), keptFile, StandardCopyOption.REPLACE_EXISTING);
+        return new DamagedFileException(keptFile, cause);
     }
 
     /// Replaces the key's text. If that fails, the earlier text is removed: it is superseded.

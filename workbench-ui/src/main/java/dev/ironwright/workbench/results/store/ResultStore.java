@@ -18,7 +18,6 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /// Keeps one value of each record type for each model, across restarts. Reads and writes run
 /// in the background, in the order of the calls.
@@ -48,7 +47,7 @@ public final class ResultStore {
     }
 
     /// @param settingsFolder empty to store nothing
-    /// @param onError receives the message about the first failed write
+    /// @param onError receives a message about the first failed write, and about each damaged file
     public ResultStore(Optional<Path> settingsFolder, Threads threads, Consumer<String> onError) {
         folder = settingsFolder.map(it -> it.resolve("results"));
         this.onError = onError;
@@ -130,30 +129,43 @@ public final class ResultStore {
     /// is empty if its file is missing, damaged or from another build of Ironwright.
     public <T extends Record> void load(
             Loaded model, Class<T> type, Consumer<Optional<Stored<T>>> onLoaded) {
-        read(model, type, key -> files().read(key), onLoaded);
+        read(model, type, false, onLoaded);
     }
 
     /// Like [#load], for a value that the caller verifies again. The names of its type, of the
     /// sealed types' cases in it and of all components are then a released format.
     public <T extends Record> void loadFromAnyBuild(
             Loaded model, Class<T> type, Consumer<Optional<Stored<T>>> onLoaded) {
-        read(model, type, key -> files().readFromAnyBuild(key), onLoaded);
+        read(model, type, true, onLoaded);
     }
 
     private <T> void read(
             Loaded model,
             Class<T> type,
-            Function<String, Optional<String>> readText,
+            boolean acceptsAnyBuild,
             Consumer<Optional<Stored<T>>> onLoaded) {
         var origin = origins.get(model);
         if (origin == null || folder.isEmpty()) {
             onLoaded.accept(Optional.empty());
             return;
         }
+        var key = origin.keyOf(type);
         queue.submit(
-                () -> readText.apply(origin.keyOf(type)).map(text -> parse(text, type, origin)),
+                () -> {
+                    var text = acceptsAnyBuild ? files().readFromAnyBuild(key) : files().read(key);
+                    try {
+                        return text.map(it -> parse(it, type, origin));
+                    } catch (RuntimeException e) {
+                        throw files().setAside(key, e);
+                    }
+                },
                 onLoaded,
-                _ -> onLoaded.accept(Optional.empty()));
+                failure -> {
+                    if (failure instanceof ResultFiles.DamagedFileException) {
+                        onError.accept(String.valueOf(failure.getMessage()));
+                    }
+                    onLoaded.accept(Optional.empty());
+                });
     }
 
     private static <T> Stored<T> parse(String text, Class<T> type, Origin origin) {

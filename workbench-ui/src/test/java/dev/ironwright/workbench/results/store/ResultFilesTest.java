@@ -1,7 +1,11 @@
 package dev.ironwright.workbench.results.store;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.workbench.results.store.ResultFiles.DamagedFileException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -29,12 +33,20 @@ class ResultFilesTest {
         var bytes = Files.readAllBytes(files.fileOf("key"));
         for (int i = 0; i < bytes.length; i++) {
             Files.write(files.fileOf("key"), Arrays.copyOf(bytes, i));
+            var damage = assertThrows(DamagedFileException.class, () -> files.read("key"));
+            var keptFile = Path.of(files.fileOf("key").toString().replace(".gz", ".damaged"));
+            assertTrue(damage.getMessage().contains(keptFile.toString()), damage::getMessage);
             assertEquals(Optional.empty(), files.read("key"));
+            files.write("key", "newer");
+            assertArrayEquals(Arrays.copyOf(bytes, i), Files.readAllBytes(keptFile));
             var flipped = bytes.clone();
             flipped[i] ^= 4;
             Files.write(files.fileOf("key"), flipped);
-            assertEquals(
-                    Optional.empty(), files.read("key").filter(it -> !it.equals("violated é")));
+            try {
+                assertEquals(Optional.of("violated é"), files.read("key"));
+            } catch (DamagedFileException _) {
+                assertArrayEquals(flipped, Files.readAllBytes(keptFile));
+            }
         }
     }
 
