@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.state;
 
+import java.util.function.Predicate;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.protocols.loader.Loaded;
@@ -69,6 +70,7 @@ public class WindowState {
     private Optional<Loaded> lastCompiled = Optional.empty();
     private final BooleanProperty isClusterOutdated = new SimpleBooleanProperty();
     private boolean mayLeaveEditor;
+private Optional<DisplayedTrace> traceBeforeSearch = Optional.empty();
 
     protected WindowState(
             BackendServices services,
@@ -138,7 +140,10 @@ public class WindowState {
                 .strategy()
                 .optimizationsDisabledProperty()
                 .subscribe(disabled -> source.setOptimizes(!disabled));
-        searchRun.stateProperty().subscribe(this::onRunStateChanged);
+        searchRun.isRunning().subscribe((_, isRunning) -> {
+if (isRunning) { traceBeforeSearch = trace.displayedTraceProperty().get(); }
+});
+searchRun.stateProperty().subscribe(this::onRunStateChanged);
         form.commandLine()
                 .subscribe(command -> {
                     searchRun.onCommandLineChanged(source.modelNameOrPathProperty().get(), command);
@@ -269,9 +274,7 @@ public class WindowState {
         searchResults.clear();
         mayLeaveEditor = false;
         searchRun.clearResult();
-        if (!searchRun.isRunning().get()) {
-            trace.clear();
-        }
+        trace.clear();
     }
 
     public BackgroundAnalyses analyses() {
@@ -408,7 +411,10 @@ public class WindowState {
         searchResults.add(
                 search, result, isCurrent ? claims.evidenceProperty().get() : ClaimEvidence.NONE);
         counterexamples.keepAll(subject, result);
-        var traces = new ArrayList<>(searchResults.tracesProperty().get());
+if (hasTurnedToAnotherModel(subject)) {
+return; // The banner still links to the search's traces.
+}
+var traces = new ArrayList<>(searchResults.tracesProperty().get());
         boolean hasCounterexample = verdict.counterexample().isPresent();
         if (!hasCounterexample && !explore.bugHuntModeProperty().get()) {
             traces.addAll(counterexamples.traces());
@@ -429,7 +435,15 @@ public class WindowState {
         }
     }
 
-    public String notReadyReason() {
+    /// Returns true if the user has opened another model, or its trace, during the search.
+private boolean hasTurnedToAnotherModel(ConfiguredModel subject) {
+Predicate<String> isOther = it -> !ModelPaths.isSameModel(it, subject.modelNameOrPath());
+var displayed = trace.displayedTraceProperty().get();
+return (subject.prefixTrace().isEmpty() && isOther.test(source.modelNameOrPathProperty().get()))
+|| (!displayed.equals(traceBeforeSearch) && displayed.map(it -> it.configuredModel().modelNameOrPath()).filter(isOther).isPresent());
+}
+
+public String notReadyReason() {
         return readiness.notReadyReason();
     }
 }

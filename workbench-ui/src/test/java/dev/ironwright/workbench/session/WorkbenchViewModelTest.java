@@ -1,5 +1,8 @@
 package dev.ironwright.workbench.session;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -87,7 +90,20 @@ class WorkbenchViewModelTest {
         assertEquals(List.of(), window.trace().stepRowsProperty().get());
     }
 
-    @Test
+    @ParameterizedTest
+@ValueSource(booleans = {false, true})
+void finishingSearchKeepsTheTraceOfAnotherModel(boolean opensModel) {
+open("lock");
+window.startSearch();
+if (opensModel) { window.open("die-hard"); }
+var other = DisplayedTrace.of(Relays.subject(), Relays.violated());
+window.openTrace(other.orElseThrow());
+settle();
+assertInstanceOf(RunState.Finished.class, window.searchRun().stateProperty().get());
+assertEquals(other, window.trace().displayedTraceProperty().get());
+}
+
+@Test
     void errorNoticeIsDismissedWhenAnotherModelOpens() {
         notices.reportError(new IllegalStateException("at startup"));
         open("lock");
