@@ -5,7 +5,6 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.invariants.options.ProgramName;
 import dev.ironwright.protocols.Network;
 import dev.ironwright.workbench.controls.Buttons;
-import dev.ironwright.workbench.controls.Panes;
 
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.StringProperty;
@@ -22,24 +21,26 @@ import javafx.scene.layout.VBox;
 import java.util.Arrays;
 import java.util.function.Function;
 
-/// The form controls for search options, such as limits and reductions.
+/// The collapsible form controls for search options, such as limits and reductions.
 final class OptionsView extends VBox {
 
     private static final double INPUT_WIDTH = 132;
     private static final double COMBO_BOX_WIDTH = 172;
     private static final String MODEL_DEFAULT_LABEL = "model default";
 
+    private final VBox rows = new VBox();
+
     OptionsView(OptionsViewModel model) {
         getStyleClass().add("form-fields");
+        rows.spacingProperty().bind(spacingProperty());
         var deadlockCheckBox = new CheckBox("Report deadlocks");
         Buttons.setHelpText(
                 deadlockCheckBox,
                 "Reports an error if no action is enabled in a state that is not"
                         + " declared final.");
         deadlockCheckBox.selectedProperty().bindBidirectional(model.deadlockProperty());
-        getChildren()
+        rows.getChildren()
                 .addAll(
-                        Panes.headingLabel("Options"),
                         labelledRow(
                                 "Network",
                                 networkComboBox(model),
@@ -62,11 +63,18 @@ final class OptionsView extends VBox {
                                 createTextField(model.maxTimeProperty(), "none", "max-time"),
                                 "Time limit, such as 60s, 5m or 1h."));
         addSearchRows(model.strategy());
-        getChildren().add(BoundFieldView.createErrorLabel(model.validationError()));
+        // A folded option must not change a search unnoticed.
+        var changes =
+                model.commandLineFlags().map(it -> it.isEmpty() ? "default" : it.size() + " set");
+        getChildren()
+                .addAll(
+                        new FoldHeader("Options", changes, "Set the search options", rows),
+                        rows,
+                        BoundFieldView.createErrorLabel(model.validationError()));
     }
 
     private void addSearchRows(SearchStrategyViewModel model) {
-        getChildren()
+        rows.getChildren()
                 .addAll(
                         labelledRow(
                                 "Order",

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.window;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
@@ -85,6 +86,8 @@ class WhyPanesWindowTest {
     void typedSearchOptionsAreValidatedAndAppliedToTheRun() {
         try (var window = new OpenWindow(Theme.LIGHT, 1280, 800)) {
             window.open("two-phase-commit");
+            assertFalse(Fx.call(() -> window.shows("#max-states")));
+            window.click("#fold-options");
             window.clickInto("#max-states");
             window.type("100");
             window.clickInto("#max-time");
