@@ -45,6 +45,7 @@ record CoursePanes(WorkbenchViewModel workbench, WorkbenchCommands commands, Fil
     }
 
     private void present() {
+workbench.explore().presentation().startLecture();
         if (!workbench.explore().presentationModeProperty().get()) {
             commands.viewCommands().togglePresentation().run();
         }

@@ -83,6 +83,10 @@ public final class DiagramSelector extends HBox {
         }
     }
 
+    public void showFirstDiagram() {
+        toggleGroup.selectToggle(firstDiagramButton);
+    }
+
     /// True while the first diagram is shown.
     public ObservableValue<Boolean> isFirstDiagramShown() {
         return firstDiagramButton.selectedProperty();

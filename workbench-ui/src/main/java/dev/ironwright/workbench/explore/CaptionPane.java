@@ -15,6 +15,7 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 import java.util.ArrayList;
@@ -33,18 +34,21 @@ final class CaptionPane extends VBox {
     private final Label nextStepLabel = createLabel("", "slide-next-step");
     private final Label promptLabel = createLabel("", "slide-prompt");
     private final AnswerInput answerInput;
+    private double minCaptionHeight;
 
     CaptionPane(ExploreViewModel explore) {
         this.explore = explore;
         quiz = explore.scenario().questions();
         var presentation = explore.presentation();
         setMinHeight(USE_PREF_SIZE);
+        getStyleClass().add("caption-pane");
         nextButton.setId("next-slide");
         nextButton.getStyleClass().addAll(Styles.ACCENT, Styles.SMALL);
         nextButton.setMinWidth(USE_PREF_SIZE);
         nextButton.setOnAction(_ -> presentation.goForward());
         Buttons.setHelpText(nextButton, "Show the next step or question (Page Down)");
         noteRow.setAlignment(Pos.BOTTOM_LEFT);
+        setVgrow(noteRow, Priority.ALWAYS);
         noteRow.setMinHeight(USE_PREF_SIZE);
         noteRow.getStyleClass().addAll("standing-line", "standing-note");
         var revealButton = new Button("Reveal");
@@ -69,6 +73,11 @@ final class CaptionPane extends VBox {
                 .forEach(it -> it.subscribe(_ -> showNotes()));
     }
 
+    @Override
+    protected double computePrefHeight(double width) {
+        return Math.max(minCaptionHeight, super.computePrefHeight(width));
+    }
+
     private void showNotes() {
         var presentation = explore.presentation();
         noteLabel.setText(
@@ -86,8 +95,11 @@ final class CaptionPane extends VBox {
                         && presentation.canGoForward()
                         && !explore.presentationModeProperty().get());
         boolean isAsking = presentation.slideProperty().get().askedQuestion().isPresent();
-        Panes.setShown(
-                noteRow, !isAsking && (nextButton.isVisible() || !noteLabel.getText().isEmpty()));
+        // A slide without a note keeps the caption's height, so that the diagram does not move.
+        boolean isBlank = !isAsking && noteLabel.getText().isEmpty();
+        minCaptionHeight = isGuided && isBlank ? getHeight() : 0;
+        requestLayout();
+        Panes.setShown(noteRow, !isAsking && (isGuided || !isBlank));
     }
 
     /// Returns the notes of a state that are not prompts. The first state also has the introduction.

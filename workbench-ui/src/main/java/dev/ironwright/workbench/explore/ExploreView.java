@@ -325,7 +325,8 @@ public final class ExploreView extends StackPane {
                         "Sequence",
                         sequenceView,
                         Stream.concat(otherDiagrams.stream(), Stream.of(codeDiagram)).toList());
-        sequenceView.enableKeyboardScrolling();
+        presentation.setOnLectureStart(diagramSelector::showFirstDiagram);
+sequenceView.enableKeyboardScrolling();
         var diagramButtons = sequenceView.createToolButtons();
         viewModel
                 .traceViewModel()

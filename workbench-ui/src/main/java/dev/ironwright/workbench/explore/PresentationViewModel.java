@@ -28,6 +28,7 @@ public final class PresentationViewModel {
     private final ScenarioQuiz quiz;
     private final Map<ExplorationTree, Runnable> nextParts = new HashMap<>();
     private Optional<Runnable> pendingNextPart = Optional.empty();
+    private Runnable onLectureStart = () -> {};
     private final ReadOnlyObjectWrapper<Slide> slide =
             new ReadOnlyObjectWrapper<>(new Slide(Optional.empty(), List.of()));
 
@@ -83,6 +84,15 @@ public final class PresentationViewModel {
     /// Lets the exploration that opens next continue, after its last slide, with another part.
     public void setNextPart(Runnable openPart) {
         pendingNextPart = Optional.of(openPart);
+    }
+
+    /// Resets the choices of an earlier exploration, which a presenter cannot change.
+    public void startLecture() {
+        onLectureStart.run();
+    }
+
+    void setOnLectureStart(Runnable listener) {
+        onLectureStart = listener;
     }
 
     boolean canGoForward() {

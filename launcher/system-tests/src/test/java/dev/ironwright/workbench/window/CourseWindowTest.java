@@ -161,17 +161,29 @@ class CourseWindowTest {
     @Test
     void paxosLectureShowsFiveStepsAndAReasonForEachAnswerThenContinuesWithTheDuel() {
         try (var window = openStartPage(Theme.LIGHT)) {
-            window.click("#lesson-paxos");
-            ExploreWindowTest.settle(window);
-            var explore = window.model().explore();
+window.open("die-hard");
+window.click("#page-explore");
+window.click("#show-overview");
+window.click("#page-start");
+window.click("#lesson-paxos");
+window.await(window.model().modelTitle(), "paxos"::equals);
+window.until("the lecture", () -> window.shows("#host-acceptor0"));
+ExploreWindowTest.settle(window);
+assertTrue(Fx.call(() -> window.shows(".sequence")));
+var explore = window.model().explore();
             var firstPart = Fx.call(explore::explorationTree).orElseThrow();
             int questionCount = 0;
+int blankCount = 0;
             while (Fx.call(
                     () ->
                             explore.isSearchDisabled()
                                     || firstPart.currentNode().lastVisitedChild().isPresent())) {
-                window.press(KeyCode.PAGE_DOWN);
-                ExploreWindowTest.settle(window);
+double captionTop = captionTop(window);
+window.press(KeyCode.PAGE_DOWN); ExploreWindowTest.settle(window);
+if (Fx.call(() -> window.shows(".slide-note")) && window.text(".slide-note").isEmpty()) {
+assertEquals(captionTop, captionTop(window), 1);
+blankCount++;
+}
                 if (Fx.call(() -> window.shows("#answer"))) {
                     LaptopScreen.capture(window, "lecture-" + ++questionCount);
                 } else if (Fx.call(() -> window.shows(".slide-answer"))) {
@@ -182,10 +194,16 @@ class CourseWindowTest {
                         window, Math.min(5, ExploreWindowTest.current(window).depth()));
                 LaptopScreen.assertLifelinesAreUnderCards(window);
             }
-            window.press(KeyCode.PAGE_DOWN);
+            assertTrue(blankCount > 0);
+window.press(KeyCode.PAGE_DOWN);
             window.await(explore.scenario().titleProperty(), "Duelling proposers"::equals);
         }
     }
+
+private static double captionTop(OpenWindow window) {
+Fx.awaitPulses(2);
+return Fx.call(() -> Nodes.screenBounds(window.node(".caption-pane")).getMinY());
+}
 
     @Tag("integration")
     @Test
