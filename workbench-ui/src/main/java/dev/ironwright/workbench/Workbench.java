@@ -12,6 +12,7 @@ import dev.ironwright.workbench.controls.FocusRing;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.ScaledPane;
 import dev.ironwright.workbench.controls.TextSelection;
+import dev.ironwright.workbench.explore.ExploreView;
 import dev.ironwright.workbench.library.LibraryView;
 import dev.ironwright.workbench.notices.NoticesView;
 import dev.ironwright.workbench.platform.DroppedFiles;
@@ -51,6 +52,7 @@ import javafx.stage.WindowEvent;
 import javafx.util.Duration;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The root view of the main window: toolbar, protocol library, status banner and pages.
@@ -369,9 +371,22 @@ public final class Workbench implements ViewCommands.WindowActions {
         viewModel.pageProperty().subscribe(updateBannerVisibility);
         isPresenting.subscribe(updateBannerVisibility);
         exportBanner.subscribe(_ -> updateBannerVisibility.run());
-        var centerPane = new VBox(banner, pageStack, new GuideBar(guide));
+        var centerPane = new VBox(banner, pageStack, createGuideBar(guide, explorePage));
         centerPane.getStyleClass().add("middle");
         return centerPane;
+    }
+
+    /// On the Explore page, the guide shares its bar with the status line.
+    private GuideBar createGuideBar(GuideViewModel guide, Supplier<ExploreView> explorePage) {
+        var bar = new GuideBar(guide);
+        bar.visibleProperty()
+                .flatMap(isShown ->
+                        viewModel.pageProperty().map(it -> isShown && it == Page.EXPLORE))
+                .subscribe((_, isShared) ->
+                        explorePage
+                                .get()
+                                .showStatusIn(Optional.of(bar.statusSlot()).filter(_ -> isShared)));
+        return bar;
     }
 
     /// Shows one page and hides the others. Pages are added on first use, to speed up startup.

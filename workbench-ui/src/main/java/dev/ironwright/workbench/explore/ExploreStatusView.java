@@ -37,6 +37,7 @@ final class ExploreStatusView extends HBox {
 
     private final ExploreViewModel viewModel;
     private final ExploreContext context;
+    private boolean isBesideGuide;
 
     ExploreStatusView(ExploreViewModel viewModel, ExploreContext context) {
         this.viewModel = viewModel;
@@ -56,12 +57,18 @@ final class ExploreStatusView extends HBox {
                 .forEach(it -> it.subscribe(_ -> refresh()));
     }
 
+    /// Omits the least important messages while a guide needs the room.
+    void setBesideGuide(boolean isBeside) {
+        isBesideGuide = isBeside;
+        refresh();
+    }
+
     private void refresh() {
         var node = viewModel.explorationTree().map(ExplorationTree::currentNode);
         var parts = new ArrayList<HBox>();
         node.flatMap(it -> violation(it).or(() -> goals(it))).ifPresent(parts::add);
         message(node).ifPresent(parts::add);
-        if (parts.isEmpty() && !isPresenting()) {
+        if (parts.isEmpty() && !isPresenting() && !isBesideGuide) {
             node.map(ExploreStatusView::noViolation).ifPresent(parts::add);
         }
         node.flatMap(ExploreStatusView::outsideBounds).ifPresent(parts::add);
@@ -151,7 +158,7 @@ final class ExploreStatusView extends HBox {
         return viewModel
                 .explorationHistory()
                 .previousExploration()
-                .filter(_ -> !isPresenting())
+                .filter(_ -> !isPresenting() && !isBesideGuide)
                 .flatMap(location -> {
                     var session = location.session();
                     var states = TextFormat.formatCount(session.tree().nodeCount(), "state");

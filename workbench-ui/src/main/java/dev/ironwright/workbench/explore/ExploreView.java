@@ -31,6 +31,7 @@ import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -60,6 +61,8 @@ public final class ExploreView extends StackPane {
     private final PresentationViewModel presentation;
     private final PresentationPane presentationPane;
     private final CaptionPane captionPane;
+    private final ExploreStatusView statusView;
+    private final VBox statusSlot = new VBox();
 
     private final TabPane detailTabs;
     private final StackPane actionsPane = new StackPane();
@@ -87,6 +90,9 @@ public final class ExploreView extends StackPane {
 
         presentation = viewModel.presentation();
         captionPane = new CaptionPane(viewModel);
+        statusView = new ExploreStatusView(viewModel, context);
+        statusSlot.setMinHeight(USE_PREF_SIZE);
+        showStatusIn(Optional.empty());
         hostsView = new HostsView(viewModel.hosts(), palette);
         fitDividerToHosts();
         detailTabs = createDetailTabs();
@@ -139,7 +145,7 @@ public final class ExploreView extends StackPane {
     /// Lays out the panes that appear both in presentation mode and in normal mode, and
     /// rearranges them whenever the mode changes.
     private void arrangePanesByMode(ObservableValue<Palette> palette, ExploreContext context) {
-        var statusView = new ExploreStatusView(viewModel, context);
+
         var networkBar = new NetworkBar(viewModel);
         var sequenceView = new SequenceDiagramView(viewModel.traceViewModel(), palette);
         hostsView
@@ -160,12 +166,12 @@ public final class ExploreView extends StackPane {
                     pseudoClassStateChanged(PseudoClass.getPseudoClass("presenting"), isPresenting);
                     if (isPresenting) {
                         presentationPane.adoptNodes(
-                                diagramPane, networkBar, statusView, captionPane);
+                                diagramPane, networkBar, statusSlot, captionPane);
                         addEventFilter(KeyEvent.KEY_PRESSED, presentationKeys);
                     } else {
                         hostsHolder.getChildren().setAll(hostsView);
                         centre.getChildren()
-                                .setAll(centreSplit, captionPane, networkBar, statusView);
+                                .setAll(centreSplit, captionPane, networkBar, statusSlot);
                         diagramHolder.getChildren().setAll(diagramPane);
                         removeEventFilter(KeyEvent.KEY_PRESSED, presentationKeys);
                     }
@@ -225,6 +231,12 @@ public final class ExploreView extends StackPane {
                 || scenario.questions().currentQuestion().isPresent()
                 || !viewModel.errorMessageProperty().get().isEmpty()
                 || !scenario.statusMessageProperty().get().isEmpty();
+    }
+
+    /// Moves the status line into the bar of a guide, or back to this page.
+    public void showStatusIn(Optional<Pane> guideSlot) {
+        guideSlot.orElse(statusSlot).getChildren().setAll(statusView);
+        statusView.setBesideGuide(guideSlot.isPresent());
     }
 
     /// Takes the focus, so that keys work at once.
@@ -326,7 +338,7 @@ public final class ExploreView extends StackPane {
                         sequenceView,
                         Stream.concat(otherDiagrams.stream(), Stream.of(codeDiagram)).toList());
         presentation.setOnLectureStart(diagramSelector::showFirstDiagram);
-sequenceView.enableKeyboardScrolling();
+        sequenceView.enableKeyboardScrolling();
         var diagramButtons = sequenceView.createToolButtons();
         viewModel
                 .traceViewModel()

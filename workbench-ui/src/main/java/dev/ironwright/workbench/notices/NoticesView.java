@@ -24,8 +24,8 @@ import org.kordamp.ikonli.feather.Feather;
 
 import java.time.Duration;
 
-/// Displays dismissible notifications. They float above the page, so that nothing moves under
-/// the mouse when one appears or expires.
+/// Displays the newest notification; earlier ones wait behind it. It floats above the page, so
+/// that nothing moves under the mouse when it appears or expires.
 public final class NoticesView extends VBox {
 
     private static final int TICK_MILLIS = 250;
@@ -63,7 +63,8 @@ public final class NoticesView extends VBox {
     }
 
     private void showNotices() {
-        getChildren().setAll(viewModel.notices().stream().map(this::createNoticeRow).toList());
+        getChildren()
+                .setAll(viewModel.notices().stream().limit(1).map(this::createNoticeRow).toList());
         updateExpiryTimer();
     }
 
@@ -72,6 +73,7 @@ public final class NoticesView extends VBox {
     private void updateExpiryTimer() {
         if (!viewModel.expiryPausedProperty().get()
                 && viewModel.notices().stream()
+                        .limit(1)
                         .anyMatch(it -> it.kind() == NoticeKind.INFORMATION)) {
             expiryTimer.play();
         } else {
@@ -95,6 +97,13 @@ public final class NoticesView extends VBox {
                             Buttons.linkButton(
                                     "Copy details",
                                     () -> CopyableTextField.copyToClipboard(notice.stackTrace())));
+        }
+        int waitingCount = viewModel.notices().size() - 1;
+        if (waitingCount > 0) {
+            row.getChildren()
+                    .add(
+                            Buttons.linkButton(
+                                    waitingCount + " more", () -> viewModel.dismiss(notice)));
         }
         row.getChildren()
                 .add(Buttons.iconButton(Feather.X, "Dismiss", () -> viewModel.dismiss(notice)));

@@ -74,16 +74,15 @@ public final class NoticesViewModel {
         return expiryPaused;
     }
 
-    /// Ages the notices, and dismisses those that have expired.
+    /// Ages the newest notice, which is the only visible one, and dismisses it if it has expired.
     public void ageNotices(Duration elapsedTime) {
-        if (!expiryPaused.get()) {
-            remainingLifetimes.replaceAll((_, timeLeft) -> timeLeft.minus(elapsedTime));
-            Map.copyOf(remainingLifetimes)
-                    .forEach((notice, timeLeft) -> {
-                        if (!timeLeft.isPositive()) {
-                            dismiss(notice);
-                        }
-                    });
+        if (!expiryPaused.get() && !notices.isEmpty()) {
+            var notice = notices.getFirst();
+            var timeLeft =
+                    remainingLifetimes.computeIfPresent(notice, (_, it) -> it.minus(elapsedTime));
+            if (timeLeft != null && !timeLeft.isPositive()) {
+                dismiss(notice);
+            }
         }
     }
 

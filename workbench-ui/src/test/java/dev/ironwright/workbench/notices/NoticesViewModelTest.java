@@ -25,10 +25,12 @@ class NoticesViewModelTest {
         notices.reportError(new IllegalStateException("odd"));
         notices.showInformation("Saved");
         notices.showInformation("long ".repeat(40));
-        notices.ageNotices(Duration.ofSeconds(5));
+        notices.ageNotices(Duration.ofSeconds(10));
         assertEquals(3, texts().size());
+        notices.ageNotices(Duration.ofSeconds(10));
         notices.ageNotices(Duration.ofSeconds(5));
-        assertEquals(List.of("long ".repeat(40), "odd"), texts());
+        assertEquals(List.of("Saved", "odd"), texts(), "a notice ages only while it is shown");
+        notices.ageNotices(Duration.ofSeconds(5));
         notices.ageNotices(Duration.ofHours(1));
         assertEquals(List.of("odd"), texts());
     }

@@ -2,6 +2,7 @@ package dev.ironwright.workbench.window;
 
 import static dev.ironwright.workbench.window.ExploreWindowTest.settle;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.ironwright.workbench.state.Page;
@@ -88,6 +89,10 @@ record GuideReader(OpenWindow window) {
         }
         if (Fx.call(window.model().pageProperty()::get) == Page.EXPLORE) {
             settle(window);
+            assertEquals(
+                    Fx.call(() -> window.all(".guide .standing")),
+                    Fx.call(() -> window.all(".standing")),
+                    "one bar");
         }
     }
 

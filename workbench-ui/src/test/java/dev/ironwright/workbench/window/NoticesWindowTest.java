@@ -27,6 +27,7 @@ class NoticesWindowTest {
             window.await(notices.expiryPausedProperty(), paused -> paused);
             Fx.run(() -> notices.showInformation("Saved"));
             window.click(".notice-information > .label");
+            assertEquals(1, Fx.call(() -> window.all(".notice").size()));
             window.screenshot("notices");
             Fx.run(() -> window.appearance().toggleTheme());
             window.screenshot("notices-dark");
