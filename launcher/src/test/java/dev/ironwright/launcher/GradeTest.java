@@ -43,11 +43,25 @@ class GradeTest {
                                 "if (!self.holds())",
                                 "while (self.turn() == 0) {} if (!self.holds())");
         var file = Files.writeString(folder.resolve("mine.java"), nonTerminatingSource);
-        var run = Run.of("grade", LAB, file.toString(), "--max-time", "3s", "--format", "json");
+        var csv = folder.resolve("points.csv");
+        var run =
+                Run.of(
+                        "grade",
+                        LAB,
+                        file.toString(),
+                        "--max-time",
+                        "3s",
+                        "--format",
+                        "json",
+                        "--csv",
+                        csv.toString());
         assertEquals(0, run.exit(), run.err());
         assertEquals(0, run.json().get("points").getAsInt());
         var last = run.json().getAsJsonArray("levels").get(3).getAsJsonObject();
         assertEquals("ended", last.get("verdict").getAsString());
+        assertTrue(last.get("timedOut").getAsBoolean());
+        var row = Files.readAllLines(csv).getLast();
+        assertTrue(row.contains(",0,,,,,") && row.contains("100 points not graded"), row);
         assertEquals(
                 "The submission exceeded the time limit of 3 s (--max-time).",
                 last.get("message").getAsString());

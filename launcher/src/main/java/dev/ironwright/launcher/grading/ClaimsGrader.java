@@ -59,7 +59,8 @@ record ClaimsGrader(CourseLab lab, Submission submission, Plan searchPlan) {
                                     outcome.hint(),
                                     outcome.detail())
                             .withCounterexample(
-                                    model.equals(submittedModel) ? outcome.counterexample() : null);
+                                    model.equals(submittedModel) ? outcome.counterexample() : null)
+                            .withTimedOut(outcome.timedOut());
                 }
             }
         }
@@ -70,7 +71,11 @@ record ClaimsGrader(CourseLab lab, Submission submission, Plan searchPlan) {
         var detailLines = new ArrayList<String>();
         var missedBugs = new ArrayList<String>();
         for (var bugName : bugNames) {
-            var detectingClaims = failingClaims(level, compileWithVariant(bugName));
+            var failure = firstFailure(level, compileWithVariant(bugName));
+            if (failure.filter(it -> it.failedClaimNames().isEmpty()).isPresent()) {
+                return failure.get().withNamesOnly(level);
+            }
+            var detectingClaims = failure.map(StudentFeedback::failedClaimNames).orElse(List.of());
             if (detectingClaims.isEmpty()) {
                 missedBugs.add(bugName);
                 detailLines.add("  missed   " + bugName);
@@ -89,17 +94,19 @@ record ClaimsGrader(CourseLab lab, Submission submission, Plan searchPlan) {
                 level.usesHiddenClaims() || missedBugs.isEmpty() ? List.of() : detailLines);
     }
 
-    /// Checks the model once for each set of bounds that this level of the lab assignment
-    /// specifies, until a claim fails. Returns the names of the claims that failed in that
-    /// check, or an empty list if every check passes.
-    private List<String> failingClaims(LabLevel level, Loaded model) {
-        return level.boundConfigurations().stream()
-                .map(bounds ->
-                        new StudentFeedback(checkClaims(level, bounds, model), model.sources())
-                                .failedClaimNames())
-                .filter(failedClaimNames -> !failedClaimNames.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+    /// Returns the first check in which a claim fails, or else one that ran out of time.
+    private Optional<StudentFeedback> firstFailure(LabLevel level, Loaded model) {
+        var timeout = Optional.<StudentFeedback>empty();
+        for (var bounds : level.boundConfigurations()) {
+            var feedback = new StudentFeedback(checkClaims(level, bounds, model), model.sources());
+            if (!feedback.failedClaimNames().isEmpty()) {
+                return Optional.of(feedback);
+            }
+            if (StudentFeedback.isTimeout(feedback.checkResult().report().verdict())) {
+                timeout = Optional.of(feedback);
+            }
+        }
+        return timeout;
     }
 
     /// Checks the student's claims against the model with the given bounds. Deadlock detection

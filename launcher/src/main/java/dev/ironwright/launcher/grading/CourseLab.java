@@ -70,6 +70,12 @@ public record CourseLab(
         return lab;
     }
 
+    CourseLab withTimeFactor(int factor) {
+        var slowerLevels = levels.stream().map(it -> it.withTimeFactor(factor)).toList();
+        return new CourseLab(
+                folder, title, requiredFileNames, slowerLevels, handoutSources, hiddenSources);
+    }
+
     /// Returns the total points of all levels.
     public int totalPoints() {
         return levels.stream().mapToInt(LabLevel::maxPoints).sum();

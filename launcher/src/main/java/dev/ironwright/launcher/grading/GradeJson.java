@@ -45,7 +45,8 @@ public record GradeJson(
             String verdict,
             String message,
             String hint,
-            List<String> detail) {}
+            List<String> detail,
+            boolean timedOut) {}
 
     record FileStatus(String path, String status, String note) {}
 
@@ -100,7 +101,8 @@ public record GradeJson(
                 outcome.verdict(),
                 outcome.message(),
                 outcome.hint(),
-                outcome.detail());
+                outcome.detail(),
+                outcome.timedOut());
     }
 
     private static GradescopeLevel gradescopeLevel(Grade grade, int levelIndex) {

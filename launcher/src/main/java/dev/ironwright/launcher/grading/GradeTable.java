@@ -94,7 +94,10 @@ public record GradeTable(CourseLab lab, List<Grade> grades) {
             cells.add(grade.submission().name());
             cells.add("" + grade.totalPoints());
             for (int i = 0; i < lab.levels().size(); i++) {
-                cells.add("" + grade.pointsForLevel(i));
+                cells.add(
+                        grade.levelOutcomes().get(i).timedOut()
+                                ? ""
+                                : "" + grade.pointsForLevel(i));
             }
             cells.add(String.format(Locale.ROOT, "%.1f", grade.gradingTime().toMillis() / 1e3));
             cells.add(firstFailureMessage(grade).orElse(""));
@@ -121,10 +124,12 @@ public record GradeTable(CourseLab lab, List<Grade> grades) {
         var findings = new ArrayList<CiFinding>();
         for (int i = 0; i < lab.levels().size(); i++) {
             var outcome = grade.levelOutcomes().get(i);
+            var failure =
+                    outcome.timedOut() ? CiFinding.Outcome.UNDECIDED : CiFinding.Outcome.FAILS;
             findings.add(
                     new CiFinding(
                             lab.levels().get(i).name(),
-                            outcome.hasPassed() ? CiFinding.Outcome.HOLDS : CiFinding.Outcome.FAILS,
+                            outcome.hasPassed() ? CiFinding.Outcome.HOLDS : failure,
                             "",
                             outcome.hasPassed() ? "" : outcome.message(),
                             outcome.detail(),

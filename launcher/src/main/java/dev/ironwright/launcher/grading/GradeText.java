@@ -53,7 +53,9 @@ public record GradeText(Grade grade, AnsiStyle style) {
                                         + " of "
                                         + TextFormat.formatCount(
                                                 grade.lab().totalPoints(), "point"))
-                        + ".");
+                        + (grade.ungradedPoints() > 0
+                                ? "; " + grade.ungradedPoints() + " not graded."
+                                : "."));
         return lines;
     }
 
@@ -74,6 +76,9 @@ public record GradeText(Grade grade, AnsiStyle style) {
 
     private String levelScoreLine(int levelIndex) {
         var level = grade.lab().levels().get(levelIndex);
+        if (grade.levelOutcomes().get(levelIndex).timedOut()) {
+            return " not graded   " + level.name();
+        }
         var pointsText =
                 "%4d of %3d".formatted(grade.pointsForLevel(levelIndex), level.maxPoints());
         var hasPassed = grade.levelOutcomes().get(levelIndex).hasPassed();

@@ -35,7 +35,10 @@ public final class Grader {
     private volatile boolean isStopped;
 
     /// The total time, memory in bytes, and search threads allowed for grading one submission.
-    public record ResourceLimits(Duration maxTime, long memoryBytes, int workerCount) {}
+    ///
+    /// @param levelTimeFactor multiplies the time limits that the lab sets for its levels
+    public record ResourceLimits(
+            Duration maxTime, long memoryBytes, int workerCount, int levelTimeFactor) {}
 
     public Grader(CourseLab lab, ResourceLimits limits, Sandbox sandbox) {
         this.lab = lab;
@@ -83,7 +86,9 @@ public final class Grader {
         }
         while (outcomes.size() < lab.levels().size()) {
             var lastOutcome = outcomes.getLast();
-            outcomes.add(LevelOutcome.of(lastOutcome.verdict(), lastOutcome.message()));
+            outcomes.add(
+                    LevelOutcome.of(lastOutcome.verdict(), lastOutcome.message())
+                            .withTimedOut(lastOutcome.timedOut()));
         }
         var gradingTime = Duration.ofNanos(System.nanoTime() - startNanos);
         return new Grade(lab, submission, outcomes, gradingTime);
@@ -126,8 +131,9 @@ public final class Grader {
             if (outcomes.size() < lab.levels().size()) {
                 outcomes.add(
                         LevelOutcome.of(
-                                LevelOutcome.VERDICT_ABORTED,
-                                timedOut ? timeoutMessage() : exitMessage(process)));
+                                        LevelOutcome.VERDICT_ABORTED,
+                                        timedOut ? timeoutMessage() : exitMessage(process))
+                                .withTimedOut(timedOut));
             }
             return outcomes;
         } catch (ExecutionException e) {
@@ -158,7 +164,8 @@ public final class Grader {
                         submission.textsByFileName(),
                         submission.problemsByFileName(),
                         limits.workerCount(),
-                        limits.memoryBytes());
+                        limits.memoryBytes(),
+                        limits.levelTimeFactor());
         try {
             var processInput = process.outputWriter(StandardCharsets.UTF_8);
             processInput.write(request.toJsonLine());

@@ -39,7 +39,7 @@ public final class GradingProcessMain {
                         .withStepTime(STEP_TIMEOUT)
                         .withMany(REDUCTION_STATE_THRESHOLD)
                         .withStorage(Storage.DEFAULT.withMemory(request.memory()));
-        var lab = CourseLab.read(Path.of(request.lab()));
+        var lab = CourseLab.read(Path.of(request.lab())).withTimeFactor(request.levelTimeFactor());
         new SubmissionGrader(lab, request.submission(), searchPlan)
                 .gradeAllLevels(
                         outcome -> resultStream.println(GradingRequest.encodeOutcome(outcome)));

@@ -17,7 +17,8 @@ record GradingRequest(
         Map<String, String> texts,
         Map<String, String> problems,
         int workers,
-        long memory) {
+        long memory,
+        int levelTimeFactor) {
 
     private static final Gson GSON = new Gson();
 

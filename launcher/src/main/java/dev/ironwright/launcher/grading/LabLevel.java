@@ -56,6 +56,18 @@ public record LabLevel(
         return outcome.withMessage(message);
     }
 
+    LabLevel withTimeFactor(int factor) {
+        return new LabLevel(
+                name,
+                maxPoints,
+                task,
+                usesHiddenClaims,
+                boundConfigurations,
+                maxSearchTime.multipliedBy(factor),
+                maxDepth,
+                hintsByClaimOrVerdict);
+    }
+
     /// Applies the level's limits to a plan.
     Plan applyLimits(Plan plan) {
         return plan.withMaxTime(maxSearchTime).withMaxDepth(maxDepth);

@@ -20,6 +20,7 @@ import java.util.List;
 /// @param done the number of parts passed, for partial credit
 /// @param parts the total number of parts
 /// @param counterexample the trace in `detail`, if the student's model can replay it
+/// @param timedOut whether a time limit expired first, so that the level is not graded
 public record LevelOutcome(
         String verdict,
         String message,
@@ -27,7 +28,8 @@ public record LevelOutcome(
         List<String> detail,
         int done,
         int parts,
-        @Nullable PortableTrace counterexample) {
+        @Nullable PortableTrace counterexample,
+        boolean timedOut) {
 
     /// The only model-checking verdict that earns points.
     static final String VERDICT_HOLDS = "holds";
@@ -57,7 +59,7 @@ public record LevelOutcome(
     /// Creates an outcome without a counterexample.
     LevelOutcome(
             String verdict, String message, String hint, List<String> detail, int done, int parts) {
-        this(verdict, message, hint, detail, done, parts, null);
+        this(verdict, message, hint, detail, done, parts, null, false);
     }
 
     /// Creates an outcome without partial credit.
@@ -90,15 +92,22 @@ public record LevelOutcome(
     }
 
     LevelOutcome withoutHint() {
-        return new LevelOutcome(verdict, message, "", detail, done, parts, counterexample);
+        return new LevelOutcome(
+                verdict, message, "", detail, done, parts, counterexample, timedOut);
     }
 
     LevelOutcome withMessage(String newMessage) {
-        return new LevelOutcome(verdict, newMessage, hint, detail, done, parts, counterexample);
+        return new LevelOutcome(
+                verdict, newMessage, hint, detail, done, parts, counterexample, timedOut);
     }
 
     LevelOutcome withCounterexample(@Nullable PortableTrace trace) {
-        return new LevelOutcome(verdict, message, hint, detail, done, parts, trace);
+        return new LevelOutcome(verdict, message, hint, detail, done, parts, trace, timedOut);
+    }
+
+    LevelOutcome withTimedOut(boolean hasTimedOut) {
+        return new LevelOutcome(
+                verdict, message, hint, detail, done, parts, counterexample, hasTimedOut);
     }
 
     /// Attaches the first trace of the feedback on an instance, if there is one.
@@ -116,7 +125,7 @@ public record LevelOutcome(
 
     List<String> feedbackLines() {
         var lines = new ArrayList<String>();
-        lines.add(message);
+        lines.add(timedOut ? "Not graded. " + message : message);
         if (!hint.isEmpty()) {
             lines.add("Hint: " + hint);
         }

@@ -106,7 +106,8 @@ final class RuleGrader {
 
     private static LevelOutcome abbreviateDetail(LevelOutcome failure) {
         var lines = failure.detail().stream().map(RecordedTrial::abbreviateRuns).toList();
-        return new LevelOutcome(failure.verdict(), failure.message(), failure.hint(), lines);
+        return new LevelOutcome(failure.verdict(), failure.message(), failure.hint(), lines)
+                .withTimedOut(failure.timedOut());
     }
 
     private Optional<LevelOutcome> runWithinTimeLimit(String ruleName, RuleCheck check) {
@@ -120,13 +121,15 @@ final class RuleGrader {
             var trial = currentTrial;
             return Optional.of(
                     failure(
-                            ruleName,
-                            "holds-within",
-                            "%s did not finish within %s."
-                                    .formatted(
-                                            ruleName,
-                                            TextFormat.formatDuration(level.maxSearchTime())),
-                            trial == null ? List.of() : trial.describePendingEvaluation()));
+                                    ruleName,
+                                    "holds-within",
+                                    "%s did not finish within %s."
+                                            .formatted(
+                                                    ruleName,
+                                                    TextFormat.formatDuration(
+                                                            level.maxSearchTime())),
+                                    trial == null ? List.of() : trial.describePendingEvaluation())
+                            .withTimedOut(true));
         } catch (ExecutionException e) {
             throw new IllegalStateException("cannot run the rule check " + ruleName, e.getCause());
         }

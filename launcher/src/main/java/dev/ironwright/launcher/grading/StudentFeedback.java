@@ -35,7 +35,8 @@ record StudentFeedback(LivenessReport checkResult, Sources sources) {
                         verdictSentence,
                         hint(level, verdict),
                         render(documentBuilder))
-                .withFirstTraceOf(documentBuilder.build(), report.instance());
+                .withFirstTraceOf(documentBuilder.build(), report.instance())
+                .withTimedOut(isTimeout(verdict));
     }
 
     /// Returns the feedback for walks that found a failure or ran out of time.
@@ -87,7 +88,12 @@ record StudentFeedback(LivenessReport checkResult, Sources sources) {
                     case Verdict.Unreached _ -> "Not reached: " + failedClaimList + ".";
                     case Verdict.Failed _ -> "An action or claim failed at run time.";
                 };
-        return new LevelOutcome(verdict.label(), verdictSentence, hint(level, verdict), List.of());
+        return new LevelOutcome(verdict.label(), verdictSentence, hint(level, verdict), List.of())
+                .withTimedOut(isTimeout(verdict));
+    }
+
+    static boolean isTimeout(Verdict verdict) {
+        return verdict instanceof Verdict.HoldsWithin it && it.limit() == Verdict.Limit.TIME;
     }
 
     private static String hint(LabLevel level, Verdict verdict) {

@@ -25,6 +25,10 @@ public record GradingState(Phase phase, List<LevelResult> levelResults, String f
         this(phase, levelResults, "");
     }
 
+    boolean hasTimedOut() {
+        return phase == Phase.FINISHED && levelResults.stream().anyMatch(LevelResult::timedOut);
+    }
+
     public int earnedPoints() {
         return levelResults.stream().mapToInt(LevelResult::points).sum();
     }

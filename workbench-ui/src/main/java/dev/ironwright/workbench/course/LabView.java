@@ -44,6 +44,7 @@ public final class LabView extends VBox {
     private final Label summaryLabel = LevelsView.wrappingLabel("", "lab-summary");
     private final VBox fileLinks = new VBox();
     private final Button cancelButton;
+private final Button moreTimeButton;
     private final ProgressBar progressBar = new ProgressBar();
     private final ScrollPane instructionsPane = new ScrollPane();
     private final ScrollPane levelsPane = new ScrollPane();
@@ -58,11 +59,14 @@ public final class LabView extends VBox {
         gradeButton.getStyleClass().add(Styles.ACCENT);
         cancelButton = Buttons.linkButton("Cancel", viewModel::cancelGrading);
         cancelButton.setId("cancel-grading");
-        var gradeRow = new HBox(10, gradeButton, summaryLabel, Panes.spacer(), cancelButton);
+        moreTimeButton = Buttons.linkButton("Grade again with more time", () -> { viewModel.allowMoreTime(); gradeCommand.run(); });
+moreTimeButton.setId("grade-longer");
+moreTimeButton.getStyleClass().add("lab-command");
+var gradeRow = new HBox(10, gradeButton, summaryLabel, Panes.spacer(), cancelButton);
         gradeRow.setAlignment(Pos.CENTER_LEFT);
         progressBar.setMaxWidth(Double.MAX_VALUE);
         progressBar.getStyleClass().add(Styles.SMALL);
-        var header = new VBox(titleLabel, fileLinks, gradeRow, progressBar);
+        var header = new VBox(titleLabel, fileLinks, gradeRow, moreTimeButton, progressBar);
         header.getStyleClass().add("lab-header");
         header.setMinHeight(USE_PREF_SIZE);
         instructionsPane.setFitToWidth(true);
@@ -119,6 +123,7 @@ public final class LabView extends VBox {
                             (double) results.size() / Math.max(1, lab.levels().size()));
                 });
         Panes.setShown(cancelButton, viewModel.isGrading());
+Panes.setShown(moreTimeButton, viewModel.gradingStateProperty().get().hasTimedOut());
         progressBar.setVisible(viewModel.isGrading());
         showSummary();
     }

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.course;
 
+import java.util.stream.IntStream;
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Plan;
@@ -34,7 +35,10 @@ import java.util.function.Consumer;
 /// The open lab and its grade.
 public final class LabViewModel {
 
-    private final BackendServices.ModelLoader modelLoader;
+    private static final int TIME_GROWTH = 4;
+private static final int MAX_TIME_FACTOR = 64;
+
+private final BackendServices.ModelLoader modelLoader;
     private final BackgroundJob<Void> readJob;
     private final BackgroundJob<List<LevelResult>> gradingJob;
     private final ReadOnlyObjectWrapper<Optional<Lab>> lab =
@@ -51,6 +55,7 @@ public final class LabViewModel {
     private CompletableFuture<Optional<Loaded>> gradedModel = new CompletableFuture<>();
 
     private String gradedModelPath = "";
+private int timeFactor = 1;
 
     public LabViewModel(BackendServices.ModelLoader modelLoader, Threads threads) {
         this.modelLoader = modelLoader;
@@ -91,6 +96,7 @@ public final class LabViewModel {
         readJob.discardRun();
         cancelGrading();
         gradingState.set(GradingState.NOT_STARTED);
+timeFactor = 1;
         lab.set(Optional.empty());
     }
 
@@ -98,7 +104,10 @@ public final class LabViewModel {
         isGradeOutdated.set(true);
     }
 
-    /// Grades the open lab's files as they are saved on disk.
+    /// Raises the time limits until the lab is closed, because a slow computer stays slow.
+void allowMoreTime() { timeFactor = Math.min(MAX_TIME_FACTOR, timeFactor * TIME_GROWTH); }
+
+/// Grades the open lab's files as they are saved on disk.
     public void grade(CourseService course) {
         if (!canGrade.get()) {
             return;
@@ -107,7 +116,8 @@ public final class LabViewModel {
         var modelPath = course.modelPathOf(gradedLab.folder()).toString();
         var runCancellation = new CompletableFuture<Boolean>();
         var runModel = new CompletableFuture<Optional<Loaded>>();
-        cancellation = runCancellation;
+        int runTimeFactor = timeFactor;
+cancellation = runCancellation;
         gradedModel = runModel;
         gradedModelPath = modelPath;
         isGradeOutdated.set(false);
@@ -115,7 +125,7 @@ public final class LabViewModel {
         gradingJob.<List<LevelResult>>start(
                 (_, progressListener) -> {
                     runModel.complete(tryLoad(modelPath));
-                    return course.grade(gradedLab, runCancellation, progressListener);
+                    return course.grade(gradedLab, runTimeFactor, runCancellation, progressListener);
                 },
                 results -> gradingState.set(new GradingState(Phase.RUNNING, results)),
                 results -> gradingState.set(new GradingState(Phase.FINISHED, results)),
@@ -160,7 +170,10 @@ public final class LabViewModel {
                     "Cancelled after %d of %s"
                             .formatted(gradedCount, formatCount(levels.size(), "level"));
             case FAILED -> "Grading failed: " + state.failureMessage();
-            case FINISHED -> state.earnedPoints() + " of " + maxPoints;
+            case FINISHED -> {
+int ungradedPoints = IntStream.range(0, gradedCount).filter(i -> state.levelResults().get(i).timedOut()).map(i -> levels.get(i).maxPoints()).sum();
+yield state.hasTimedOut() ? "%s, %d not graded".formatted(formatCount(state.earnedPoints(), "point"), ungradedPoints) : state.earnedPoints() + " of " + maxPoints;
+}
         };
     }
 

@@ -40,8 +40,10 @@ final class LevelsView extends VBox {
             card.getStyleClass().add("level");
             if (result.isPresent() && result.get().hasPassed()) {
                 card.getStyleClass().add("level-passed");
-            } else if (result.isPresent()) {
-                card.getStyleClass().add("level-failed");
+            } else if (result.filter(LevelResult::timedOut).isPresent()) {
+card.getStyleClass().add("level-ungraded");
+addFeedback(card, result.get(), false);
+} else if (result.isPresent()) { card.getStyleClass().add("level-failed");
                 addFeedback(card, result.get(), !hasEarlierFailure);
                 hasEarlierFailure = true;
             }
@@ -52,11 +54,14 @@ final class LevelsView extends VBox {
 
     private static HBox createHeader(Level level, Optional<LevelResult> result) {
         var icon =
-                result.map(it -> it.hasPassed() ? Feather.CHECK_CIRCLE : Feather.X_OCTAGON)
-                        .orElse(Feather.CIRCLE);
+                result.map(it -> it.hasPassed() ? Feather.CHECK_CIRCLE : Feather.X_OCTAGON).orElse(Feather.CIRCLE);
         var pointsLabel =
                 new Label(result.map(it -> it.points() + " of ").orElse("") + level.maxPoints());
-        pointsLabel.getStyleClass().add("level-points");
+        if (result.filter(LevelResult::timedOut).isPresent()) {
+icon = Feather.CLOCK;
+pointsLabel.setText("not graded");
+}
+pointsLabel.getStyleClass().add("level-points");
         pointsLabel.setMinWidth(USE_PREF_SIZE);
         var nameLabel = wrappingLabel(level.name(), Styles.TEXT_BOLD);
         return new HBox(8, Icons.of(icon), nameLabel, Panes.spacer(), pointsLabel);

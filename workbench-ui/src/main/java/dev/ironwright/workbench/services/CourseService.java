@@ -46,13 +46,15 @@ public interface CourseService {
     ///
     /// @param hint advice for the student; may be empty
     /// @param detailLines preformatted evidence, such as compiler errors or a failing input
+    /// @param timedOut whether a time limit expired first, so that the level is not graded
     record LevelResult(
             int points,
             boolean hasPassed,
             String message,
             String hint,
             List<String> detailLines,
-            Optional<PortableTrace> counterexample) {}
+            Optional<PortableTrace> counterexample,
+            boolean timedOut) {}
 
     /// Returns the lessons in teaching order, or none if the course is not installed.
     List<Lesson> lessons() throws IOException;
@@ -73,9 +75,13 @@ public interface CourseService {
 
     /// Grades the saved files, and returns one result for each level.
     ///
+    /// @param timeFactor multiplies all time limits
     /// @param cancellation stops the grader when it completes
     /// @param progressListener receives the results so far after each level, on any thread
     List<LevelResult> grade(
-            Lab lab, CompletionStage<?> cancellation, Consumer<List<LevelResult>> progressListener)
+            Lab lab,
+            int timeFactor,
+            CompletionStage<?> cancellation,
+            Consumer<List<LevelResult>> progressListener)
             throws IOException;
 }

@@ -209,7 +209,7 @@ public final class GradeCommand implements Command {
         var grader =
                 new Grader(
                         lab,
-                        new Grader.ResourceLimits(timeLimit, memoryLimitBytes, workerCount),
+                        new Grader.ResourceLimits(timeLimit, memoryLimitBytes, workerCount, 1),
                         sandbox);
         InterruptHandler.onFirstInterrupt(grader::stop);
         return grader;

@@ -28,6 +28,9 @@ import java.util.stream.IntStream;
 /// @param courseFolder the folder of the included course, if there is one
 public record WindowCourse(Optional<Path> courseFolder) implements CourseService {
 
+    private static final String TIMEOUT_MESSAGE =
+            "Time ran out. The computer may be busy, or your code may never finish.";
+
     /// An element of `lessons.json`.
     private record LessonEntry(String folder, List<String> presents) {}
 
@@ -109,6 +112,7 @@ public record WindowCourse(Optional<Path> courseFolder) implements CourseService
     @Override
     public List<LevelResult> grade(
             Lab studentLab,
+            int timeFactor,
             CompletionStage<?> cancellation,
             Consumer<List<LevelResult>> progressListener)
             throws IOException {
@@ -116,9 +120,10 @@ public record WindowCourse(Optional<Path> courseFolder) implements CourseService
         var lab = CourseLab.read(labFolder.gradedLabFolder(courseFolder));
         var limits =
                 new Grader.ResourceLimits(
-                        GradeCommand.DEFAULT_TIME_LIMIT,
+                        GradeCommand.DEFAULT_TIME_LIMIT.multipliedBy(timeFactor),
                         GradeCommand.DEFAULT_MEMORY_BYTES,
-                        Runtime.getRuntime().availableProcessors());
+                        Runtime.getRuntime().availableProcessors(),
+                        timeFactor);
         var grader = new Grader(lab, limits, Sandbox.find());
         var _ = cancellation.thenRun(grader::stop);
         var grade =
@@ -138,9 +143,11 @@ public record WindowCourse(Optional<Path> courseFolder) implements CourseService
         return new LevelResult(
                 outcome.earnedPoints(maxPoints),
                 outcome.hasPassed(),
-                outcome.message(),
+                // The grader's message names options that the window does not have.
+                outcome.timedOut() ? TIMEOUT_MESSAGE : outcome.message(),
                 outcome.hint(),
                 outcome.detail(),
-                Optional.ofNullable(outcome.counterexample()));
+                Optional.ofNullable(outcome.counterexample()),
+                outcome.timedOut());
     }
 }

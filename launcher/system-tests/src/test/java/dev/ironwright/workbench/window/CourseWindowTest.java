@@ -1,5 +1,10 @@
 package dev.ironwright.workbench.window;
 
+import java.util.Collections;
+import com.google.common.reflect.Reflection;
+import java.lang.reflect.InvocationHandler;
+import dev.ironwright.workbench.services.CourseService.LevelResult;
+import dev.ironwright.workbench.services.CourseService;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -301,7 +306,33 @@ return Fx.call(() -> Nodes.screenBounds(window.node(".caption-pane")).getMinY())
         }
     }
 
-    private static void clickButton(OpenWindow window, String text) {
+    @Tag("integration")
+@Test
+void levelThatTimesOutIsNotGradedUntilItGetsMoreTime() throws IOException {
+var labFolder = folder.resolve("lock");
+COURSE.createWorkingCopy(lesson("lock"), labFolder);
+var lab = COURSE.readLab(labFolder);
+var timeout = new LevelResult(0, false, "Time ran out.", "", List.of(), Optional.empty(), true);
+var pass = new LevelResult(20, true, "", "", List.of(), Optional.empty(), false);
+InvocationHandler slowGrader = (_, method, arguments) -> method.getName().equals("grade")
+? Collections.nCopies(lab.levels().size(), arguments[1].equals(1) ? timeout : pass) : method.invoke(COURSE, arguments);
+try (var window = openStartPage(Theme.LIGHT)) {
+Fx.run(() -> window.model().course().install(Reflection.newProxy(CourseService.class, slowGrader)));
+window.open(labFolder.toString());
+awaitEditor(window, "HandOver.java");
+window.click("#grade");
+awaitGrade(window);
+window.screenshot("course-not-graded");
+assertEquals("not graded", window.text("#level-1 .level-points"));
+assertTrue(window.text(".lab-summary").endsWith(" not graded"));
+assertFalse(Fx.call(() -> window.shows(".level-failed")));
+window.click("#grade-longer");
+window.until("the grade", () -> window.shows(".level-passed"));
+assertFalse(Fx.call(() -> window.shows("#grade-longer")));
+}
+}
+
+private static void clickButton(OpenWindow window, String text) {
         window.until(
                 "the button " + text,
                 () -> {
