@@ -2,7 +2,6 @@ package dev.ironwright.workbench;
 
 import com.google.common.base.Suppliers;
 
-import dev.ironwright.invariants.itf.PortableTrace;
 import dev.ironwright.workbench.actions.LabOpener;
 import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.controls.Command;
@@ -10,6 +9,7 @@ import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.course.LabView;
 import dev.ironwright.workbench.course.LessonList;
 import dev.ironwright.workbench.services.CourseService.Lab;
+import dev.ironwright.workbench.services.CourseService.LevelResult;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.session.WorkbenchViewModel;
 import dev.ironwright.workbench.state.Page;
@@ -45,7 +45,7 @@ record CoursePanes(WorkbenchViewModel workbench, WorkbenchCommands commands, Fil
     }
 
     private void present() {
-workbench.explore().presentation().startLecture();
+        workbench.explore().presentation().startLecture();
         if (!workbench.explore().presentationModeProperty().get()) {
             commands.viewCommands().togglePresentation().run();
         }
@@ -137,7 +137,7 @@ workbench.explore().presentation().startLecture();
     }
 
     @Override
-    public void openCounterexample(PortableTrace counterexample) {
-        workbench.course().openCounterexample(counterexample);
+    public void openCounterexample(LevelResult level) {
+        workbench.course().openCounterexample(level);
     }
 }

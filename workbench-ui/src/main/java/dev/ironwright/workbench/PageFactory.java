@@ -10,6 +10,7 @@ import dev.ironwright.workbench.cluster.ImplementationPage;
 import dev.ironwright.workbench.commands.WorkbenchCommands;
 import dev.ironwright.workbench.controls.OutdatedStyle;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.course.HintBar;
 import dev.ironwright.workbench.explore.ExploreContext;
 import dev.ironwright.workbench.explore.ExploreView;
 import dev.ironwright.workbench.picture.DiagramViews;
@@ -62,6 +63,8 @@ record PageFactory(
                         commands.navigationCommands().searchFromHere(),
                         commands.viewCommands().togglePresentation());
         view.addBar(new StallBar(viewModel.trace(), viewModel.runActions()::exploreFromHere));
+        view.addBar(
+                new HintBar(viewModel.course().lab(), viewModel.trace().displayedTraceProperty()));
         return view;
     }
 

@@ -1,11 +1,11 @@
 package dev.ironwright.workbench.actions;
 
-import dev.ironwright.invariants.itf.PortableTrace;
 import dev.ironwright.workbench.course.LabViewModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.CourseService;
 import dev.ironwright.workbench.services.CourseService.Lab;
 import dev.ironwright.workbench.services.CourseService.Lesson;
+import dev.ironwright.workbench.services.CourseService.LevelResult;
 import dev.ironwright.workbench.services.FileChoosers;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.services.Threads;
@@ -217,9 +217,9 @@ public final class CourseActions {
         lab.labProperty().get().ifPresent(openLab -> withLabModel(openLab, saveAndGrade));
     }
 
-    public void openCounterexample(PortableTrace counterexample) {
+    public void openCounterexample(LevelResult level) {
         lab.replayCounterexample(
-                counterexample,
+                level,
                 trace ->
                         trace.ifPresentOrElse(
                                 workbench::openTrace,

@@ -2,13 +2,13 @@ package dev.ironwright.workbench.course;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.itf.PortableTrace;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.OutdatedStyle;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.course.GradingState.Phase;
 import dev.ironwright.workbench.services.CourseService.Lab;
+import dev.ironwright.workbench.services.CourseService.LevelResult;
 
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -35,7 +35,7 @@ public final class LabView extends VBox {
         /// Returns the commands for the files that a student edits, supplies or saves.
         List<Command> fileCommands(Lab lab);
 
-        void openCounterexample(PortableTrace counterexample);
+        void openCounterexample(LevelResult level);
     }
 
     private final LabViewModel viewModel;
@@ -44,7 +44,7 @@ public final class LabView extends VBox {
     private final Label summaryLabel = LevelsView.wrappingLabel("", "lab-summary");
     private final VBox fileLinks = new VBox();
     private final Button cancelButton;
-private final Button moreTimeButton;
+    private final Button moreTimeButton;
     private final ProgressBar progressBar = new ProgressBar();
     private final ScrollPane instructionsPane = new ScrollPane();
     private final ScrollPane levelsPane = new ScrollPane();
@@ -59,10 +59,16 @@ private final Button moreTimeButton;
         gradeButton.getStyleClass().add(Styles.ACCENT);
         cancelButton = Buttons.linkButton("Cancel", viewModel::cancelGrading);
         cancelButton.setId("cancel-grading");
-        moreTimeButton = Buttons.linkButton("Grade again with more time", () -> { viewModel.allowMoreTime(); gradeCommand.run(); });
-moreTimeButton.setId("grade-longer");
-moreTimeButton.getStyleClass().add("lab-command");
-var gradeRow = new HBox(10, gradeButton, summaryLabel, Panes.spacer(), cancelButton);
+        moreTimeButton =
+                Buttons.linkButton(
+                        "Grade again with more time",
+                        () -> {
+                            viewModel.allowMoreTime();
+                            gradeCommand.run();
+                        });
+        moreTimeButton.setId("grade-longer");
+        moreTimeButton.getStyleClass().add("lab-command");
+        var gradeRow = new HBox(10, gradeButton, summaryLabel, Panes.spacer(), cancelButton);
         gradeRow.setAlignment(Pos.CENTER_LEFT);
         progressBar.setMaxWidth(Double.MAX_VALUE);
         progressBar.getStyleClass().add(Styles.SMALL);
@@ -123,7 +129,7 @@ var gradeRow = new HBox(10, gradeButton, summaryLabel, Panes.spacer(), cancelBut
                             (double) results.size() / Math.max(1, lab.levels().size()));
                 });
         Panes.setShown(cancelButton, viewModel.isGrading());
-Panes.setShown(moreTimeButton, viewModel.gradingStateProperty().get().hasTimedOut());
+        Panes.setShown(moreTimeButton, viewModel.gradingStateProperty().get().hasTimedOut());
         progressBar.setVisible(viewModel.isGrading());
         showSummary();
     }

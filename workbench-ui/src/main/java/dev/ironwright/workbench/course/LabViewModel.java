@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.course;
 
-import java.util.stream.IntStream;
 import static dev.ironwright.invariants.report.TextFormat.formatCount;
 
 import dev.ironwright.explorer.Plan;
@@ -28,17 +27,19 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /// The open lab and its grade.
 public final class LabViewModel {
 
     private static final int TIME_GROWTH = 4;
-private static final int MAX_TIME_FACTOR = 64;
+    private static final int MAX_TIME_FACTOR = 64;
 
-private final BackendServices.ModelLoader modelLoader;
+    private final BackendServices.ModelLoader modelLoader;
     private final BackgroundJob<Void> readJob;
     private final BackgroundJob<List<LevelResult>> gradingJob;
     private final ReadOnlyObjectWrapper<Optional<Lab>> lab =
@@ -55,7 +56,8 @@ private final BackendServices.ModelLoader modelLoader;
     private CompletableFuture<Optional<Loaded>> gradedModel = new CompletableFuture<>();
 
     private String gradedModelPath = "";
-private int timeFactor = 1;
+    private int timeFactor = 1;
+    private Map<DisplayedTrace, String> hintsByTrace = Map.of();
 
     public LabViewModel(BackendServices.ModelLoader modelLoader, Threads threads) {
         this.modelLoader = modelLoader;
@@ -96,7 +98,7 @@ private int timeFactor = 1;
         readJob.discardRun();
         cancelGrading();
         gradingState.set(GradingState.NOT_STARTED);
-timeFactor = 1;
+        timeFactor = 1;
         lab.set(Optional.empty());
     }
 
@@ -105,9 +107,11 @@ timeFactor = 1;
     }
 
     /// Raises the time limits until the lab is closed, because a slow computer stays slow.
-void allowMoreTime() { timeFactor = Math.min(MAX_TIME_FACTOR, timeFactor * TIME_GROWTH); }
+    void allowMoreTime() {
+        timeFactor = Math.min(MAX_TIME_FACTOR, timeFactor * TIME_GROWTH);
+    }
 
-/// Grades the open lab's files as they are saved on disk.
+    /// Grades the open lab's files as they are saved on disk.
     public void grade(CourseService course) {
         if (!canGrade.get()) {
             return;
@@ -117,7 +121,7 @@ void allowMoreTime() { timeFactor = Math.min(MAX_TIME_FACTOR, timeFactor * TIME_
         var runCancellation = new CompletableFuture<Boolean>();
         var runModel = new CompletableFuture<Optional<Loaded>>();
         int runTimeFactor = timeFactor;
-cancellation = runCancellation;
+        cancellation = runCancellation;
         gradedModel = runModel;
         gradedModelPath = modelPath;
         isGradeOutdated.set(false);
@@ -125,7 +129,8 @@ cancellation = runCancellation;
         gradingJob.<List<LevelResult>>start(
                 (_, progressListener) -> {
                     runModel.complete(tryLoad(modelPath));
-                    return course.grade(gradedLab, runTimeFactor, runCancellation, progressListener);
+                    return course.grade(
+                            gradedLab, runTimeFactor, runCancellation, progressListener);
                 },
                 results -> gradingState.set(new GradingState(Phase.RUNNING, results)),
                 results -> gradingState.set(new GradingState(Phase.FINISHED, results)),
@@ -171,9 +176,17 @@ cancellation = runCancellation;
                             .formatted(gradedCount, formatCount(levels.size(), "level"));
             case FAILED -> "Grading failed: " + state.failureMessage();
             case FINISHED -> {
-int ungradedPoints = IntStream.range(0, gradedCount).filter(i -> state.levelResults().get(i).timedOut()).map(i -> levels.get(i).maxPoints()).sum();
-yield state.hasTimedOut() ? "%s, %d not graded".formatted(formatCount(state.earnedPoints(), "point"), ungradedPoints) : state.earnedPoints() + " of " + maxPoints;
-}
+                int ungradedPoints =
+                        IntStream.range(0, gradedCount)
+                                .filter(i -> state.levelResults().get(i).timedOut())
+                                .map(i -> levels.get(i).maxPoints())
+                                .sum();
+                yield state.hasTimedOut()
+                        ? "%s, %d not graded"
+                                .formatted(
+                                        formatCount(state.earnedPoints(), "point"), ungradedPoints)
+                        : state.earnedPoints() + " of " + maxPoints;
+            }
         };
     }
 
@@ -181,15 +194,24 @@ yield state.hasTimedOut() ? "%s, %d not graded".formatted(formatCount(state.earn
     ///
     /// @param onReplayed receives the trace, or empty if the student's model does not allow it
     public void replayCounterexample(
-            PortableTrace counterexample,
+            LevelResult level,
             Consumer<Optional<DisplayedTrace>> onReplayed,
             Consumer<Throwable> onFailure) {
+        var counterexample = level.counterexample().orElseThrow();
         var model = gradedModel.getNow(Optional.empty());
         var modelPath = gradedModelPath;
         gradingJob.addTask(
                 () -> model.flatMap(loadedModel -> replay(counterexample, loadedModel, modelPath)),
-                onReplayed,
+                trace -> {
+                    trace.ifPresent(it -> hintsByTrace = Map.of(it, level.hint()));
+                    onReplayed.accept(trace);
+                },
                 onFailure);
+    }
+
+    /// Returns the hint of the level whose counterexample this is, or an empty string.
+    String hintFor(DisplayedTrace trace) {
+        return hintsByTrace.getOrDefault(trace, "");
     }
 
     private static Optional<DisplayedTrace> replay(

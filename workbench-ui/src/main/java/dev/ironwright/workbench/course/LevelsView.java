@@ -2,7 +2,6 @@ package dev.ironwright.workbench.course;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.itf.PortableTrace;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.services.CourseService.Lab;
@@ -27,9 +26,9 @@ final class LevelsView extends VBox {
 
     private static final int MAX_VISIBLE_DETAIL_LINES = 12;
 
-    private final Consumer<PortableTrace> onOpenCounterexample;
+    private final Consumer<LevelResult> onOpenCounterexample;
 
-    LevelsView(Lab lab, List<LevelResult> results, Consumer<PortableTrace> onOpenCounterexample) {
+    LevelsView(Lab lab, List<LevelResult> results, Consumer<LevelResult> onOpenCounterexample) {
         this.onOpenCounterexample = onOpenCounterexample;
         getStyleClass().add("levels");
         var hasEarlierFailure = false;
@@ -41,9 +40,10 @@ final class LevelsView extends VBox {
             if (result.isPresent() && result.get().hasPassed()) {
                 card.getStyleClass().add("level-passed");
             } else if (result.filter(LevelResult::timedOut).isPresent()) {
-card.getStyleClass().add("level-ungraded");
-addFeedback(card, result.get(), false);
-} else if (result.isPresent()) { card.getStyleClass().add("level-failed");
+                card.getStyleClass().add("level-ungraded");
+                addFeedback(card, result.get(), false);
+            } else if (result.isPresent()) {
+                card.getStyleClass().add("level-failed");
                 addFeedback(card, result.get(), !hasEarlierFailure);
                 hasEarlierFailure = true;
             }
@@ -54,14 +54,15 @@ addFeedback(card, result.get(), false);
 
     private static HBox createHeader(Level level, Optional<LevelResult> result) {
         var icon =
-                result.map(it -> it.hasPassed() ? Feather.CHECK_CIRCLE : Feather.X_OCTAGON).orElse(Feather.CIRCLE);
+                result.map(it -> it.hasPassed() ? Feather.CHECK_CIRCLE : Feather.X_OCTAGON)
+                        .orElse(Feather.CIRCLE);
         var pointsLabel =
                 new Label(result.map(it -> it.points() + " of ").orElse("") + level.maxPoints());
         if (result.filter(LevelResult::timedOut).isPresent()) {
-icon = Feather.CLOCK;
-pointsLabel.setText("not graded");
-}
-pointsLabel.getStyleClass().add("level-points");
+            icon = Feather.CLOCK;
+            pointsLabel.setText("not graded");
+        }
+        pointsLabel.getStyleClass().add("level-points");
         pointsLabel.setMinWidth(USE_PREF_SIZE);
         var nameLabel = wrappingLabel(level.name(), Styles.TEXT_BOLD);
         return new HBox(8, Icons.of(icon), nameLabel, Panes.spacer(), pointsLabel);
@@ -75,8 +76,7 @@ pointsLabel.getStyleClass().add("level-points");
         if (result.counterexample().isPresent()) {
             var counterexampleLink =
                     Buttons.linkButton(
-                            "Open the counterexample",
-                            () -> onOpenCounterexample.accept(result.counterexample().get()));
+                            "Open the counterexample", () -> onOpenCounterexample.accept(result));
             counterexampleLink.getStyleClass().add("level-counterexample");
             card.getChildren().add(counterexampleLink);
         }

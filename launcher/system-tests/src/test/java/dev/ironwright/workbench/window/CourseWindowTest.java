@@ -89,8 +89,10 @@ class CourseWindowTest {
                     window.text("#level-2 .level-hint")
                             .contains("voted for the first chosen value"));
             window.screenshot("course-lab-failed");
-            window.click("#level-2 .level-counterexample");
+            var hint = window.text("#level-2 .level-hint");
+window.click("#level-2 .level-counterexample");
             window.await(window.model().pageProperty(), Page.TRACE::equals);
+assertEquals(hint, window.text(".trace-hint"));
             assertEquals("“At most one value is chosen” is violated", window.text(".banner-claim"));
             assertFalse(window.text(".banner-evidence").contains("Optional["));
             window.until("the step", () -> window.shows("#step-code .code-area"));
