@@ -65,7 +65,10 @@ public final class WorkbenchViewModel extends WindowState {
         course =
                 new CourseActions(
                         this, switcher, opener, services.protocolCatalog(), settings, threads);
-        trace().codeViewModel().persistIn(settings);
+        new GeneratedCodePreference(settings)
+                .applyTo(
+                        trace().codeViewModel(),
+                        course.lab().labProperty().map(Optional::isPresent));
         var isExercise =
                 explore()
                         .bugHuntModeProperty()

@@ -1,8 +1,5 @@
 package dev.ironwright.workbench.session;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.ironwright.workbench.trace.model.DisplayedTrace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -25,9 +22,15 @@ import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.LibraryEntry;
 import dev.ironwright.workbench.services.Settings;
 import dev.ironwright.workbench.state.Page;
+import dev.ironwright.workbench.trace.detail.StepCodeViewModel;
+import dev.ironwright.workbench.trace.model.DisplayedTrace;
+
+import javafx.beans.property.SimpleBooleanProperty;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,19 +94,36 @@ class WorkbenchViewModelTest {
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void finishingSearchKeepsTheTraceOfAnotherModel(boolean opensModel) {
-open("lock");
-window.startSearch();
-if (opensModel) { window.open("die-hard"); }
-var other = DisplayedTrace.of(Relays.subject(), Relays.violated());
-window.openTrace(other.orElseThrow());
-settle();
-assertInstanceOf(RunState.Finished.class, window.searchRun().stateProperty().get());
-assertEquals(other, window.trace().displayedTraceProperty().get());
-}
+    @ValueSource(booleans = {false, true})
+    void finishingSearchKeepsTheTraceOfAnotherModel(boolean opensModel) {
+        open("lock");
+        window.startSearch();
+        if (opensModel) {
+            window.open("die-hard");
+        }
+        var other = DisplayedTrace.of(Relays.subject(), Relays.violated());
+        window.openTrace(other.orElseThrow());
+        settle();
+        assertInstanceOf(RunState.Finished.class, window.searchRun().stateProperty().get());
+        assertEquals(other, window.trace().displayedTraceProperty().get());
+    }
 
-@Test
+    @Test
+    void labHidesGeneratedCodeWithoutStoringThat() {
+        var settings = Settings.inMemory();
+        var code = new StepCodeViewModel(GeneratedImplementation::generate, executors.threads());
+        var isLabOpen = new SimpleBooleanProperty();
+        new GeneratedCodePreference(settings).applyTo(code, isLabOpen);
+        isLabOpen.set(true);
+        assertFalse(code.showsGeneratedCodeProperty().get());
+        assertEquals(Optional.empty(), settings.get("trace.generatedCode"));
+        isLabOpen.set(false);
+        assertTrue(code.showsGeneratedCodeProperty().get());
+        code.showsGeneratedCodeProperty().set(false);
+        assertEquals(Optional.of("false"), settings.get("trace.generatedCode"));
+    }
+
+    @Test
     void errorNoticeIsDismissedWhenAnotherModelOpens() {
         notices.reportError(new IllegalStateException("at startup"));
         open("lock");

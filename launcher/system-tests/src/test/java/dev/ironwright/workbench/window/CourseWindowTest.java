@@ -57,7 +57,8 @@ class CourseWindowTest {
                             .toList();
             trace.selectState(promises.getLast().stateIndex());
         });
-        window.until("the generated code", () -> window.shows("#generated-code .code-area"));
+        window.until("the step", () -> window.shows("#step-code .code-area"));
+assertFalse(Fx.call(() -> window.shows("#generated-code")));
         LaptopScreen.capture(window, "lab-counterexample");
     }
 
