@@ -60,9 +60,6 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
                     var runState = workbench.searchRun().stateProperty().get();
                     bannerView.setViolatedComment(claim.flatMap(ViolatedClaim::quotedComment));
                     bannerView.setCompact(workbench.pageProperty().get() == Page.MODEL);
-                    bannerView.setValuesWrapped(
-                            claim.isEmpty() || workbench.pageProperty().get() != Page.TRACE);
-                    bannerView.setValuesShown(hasRoomForValues(runState));
                     Panes.setShown(
                             sourceLink,
                             claim.map(this::isInEditor).orElseGet(() -> hasModelError(runState)));
@@ -71,15 +68,6 @@ record WorkbenchBanner(WorkbenchViewModel workbench, SourceView sourceView) {
         workbench.pageProperty().subscribe(_ -> updateViolation.run());
         workbench.trace().displayedTraceProperty().subscribe(_ -> updateViolation.run());
         return bannerView;
-    }
-
-    private boolean hasRoomForValues(RunState runState) {
-        var trace = workbench.trace().displayedTraceProperty().get();
-        return switch (workbench.pageProperty().get()) {
-            case MODEL -> violationOf(runState).isEmpty();
-            case TRACE -> trace.flatMap(DisplayedTrace::stall).isEmpty();
-            case START, SEARCH, EXPLORE, CLAIMS, CLUSTER -> true;
-        };
     }
 
     /// Also reports the errors in unsaved text, which do not disable Run.

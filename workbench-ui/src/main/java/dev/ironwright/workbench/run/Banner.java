@@ -13,17 +13,28 @@ import java.util.ArrayList;
 ///
 /// @param monospacedText values or a source location, shown in a monospaced font
 /// @param warnings the warnings of a check, one per line
+/// @param summary replaces `detailText` while the banner is folded
 public record Banner(
         Severity severity,
         String headline,
         String detailText,
         String monospacedText,
-        String warnings) {
+        String warnings,
+        String summary) {
 
     private static final int MAX_LINE_LENGTH = 110;
 
     public Banner(Severity severity, String headline, String detailText, String monospacedText) {
         this(severity, headline, detailText, monospacedText, "");
+    }
+
+    public Banner(
+            Severity severity,
+            String headline,
+            String detailText,
+            String monospacedText,
+            String warnings) {
+        this(severity, headline, detailText, monospacedText, warnings, detailText);
     }
 
     /// Renders the summary of a check of the named model.
@@ -45,7 +56,13 @@ public record Banner(
                 modelName + " · " + abbreviate(verdict.toString()),
                 String.join(" ", detailLines),
                 joinedCode.length() <= MAX_LINE_LENGTH ? joinedCode : String.join("\n", codeLines),
-                summary.warnings().stream().map(Sentence::toString).collect(joining("\n")));
+                summary.warnings().stream().map(Sentence::toString).collect(joining("\n")),
+                detailLines.isEmpty() ? "" : summaryOf(detailLines.getFirst()));
+    }
+
+    /// Returns the first sentence, without the probability of a collision.
+    private static String summaryOf(String text) {
+        return text.replaceFirst("(?s)(; fingerprint collision|\\. (?=\\p{Lu})).*", ".");
     }
 
     /// Returns this banner without its colour, for a result that predates a change.

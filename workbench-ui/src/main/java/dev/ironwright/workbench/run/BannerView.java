@@ -1,10 +1,13 @@
 package dev.ironwright.workbench.run;
 
+import atlantafx.base.theme.Styles;
+
 import dev.ironwright.invariants.report.Severity;
-import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.theme.Icons;
 
+import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
@@ -12,6 +15,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressIndicator;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -20,28 +24,27 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.feather.Feather;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Displays the current status or verdict above the page, coloured by severity.
+/// Displays the current status or verdict above the page, coloured by severity. It has at most
+/// two lines until the user unfolds its details.
 public final class BannerView extends HBox {
 
     /// Warnings that need more height than this scroll.
     private static final double MAX_WARNINGS_HEIGHT = 60;
 
-    private final Label claimLabel = wrappingLabel("banner-claim");
-    private final Label headlineLabel = wrappingLabel("banner-headline");
-    private final Label detailLabel = wrappingLabel("banner-detail");
-    private final Label monospacedLabel = wrappingLabel("banner-evidence");
-    private final Label warningsLabel = wrappingLabel("banner-detail");
+    private final Label claimLabel = createLabel("banner-claim");
+    private final Label headlineLabel = createLabel("banner-headline");
+    private final Label detailLabel = createLabel("banner-detail");
+    private final Label monospacedLabel = createLabel("banner-evidence");
+    private final Label warningsLabel = createLabel("banner-detail");
     private final ScrollPane warningsPane = new ScrollPane(warningsLabel);
     private final StackPane iconHolder = new StackPane();
+    private final ToggleButton detailsButton = new ToggleButton();
     private Severity severity = Severity.NEUTRAL;
-    private boolean showsValues = true;
 
-    /// Prevents garbage collection, because the observed properties hold the model only
-    /// weakly.
-    @SuppressWarnings({"unused", "FieldCanBeLocal"})
     private final BannerViewModel viewModel;
 
     /// @param buttons the controls at the right end
@@ -62,7 +65,16 @@ public final class BannerView extends HBox {
                 new VBox(2, claimLabel, headlineLabel, detailLabel, monospacedLabel, warningsPane);
         labelColumn.setAlignment(Pos.CENTER_LEFT);
         HBox.setHgrow(labelColumn, Priority.ALWAYS);
-        getChildren().addAll(iconHolder, labelColumn);
+        labelColumn.setMinWidth(0);
+        detailsButton.setId("banner-details");
+        detailsButton.setMinWidth(USE_PREF_SIZE);
+        detailsButton.getStyleClass().addAll(Styles.FLAT, Styles.ACCENT, "link-button");
+        detailsButton.selectedProperty().subscribe((_, _) -> showLines());
+        lineLabels()
+                .forEach(it ->
+                        it.textTruncatedProperty()
+                                .subscribe((_, _) -> Platform.runLater(this::updateDetailsButton)));
+        getChildren().addAll(iconHolder, labelColumn, detailsButton);
         getChildren().addAll(buttons);
         iconHolder.getChildren().setAll(severityIcon(severity));
         viewModel.banner().subscribe(this::showBanner);
@@ -73,6 +85,7 @@ public final class BannerView extends HBox {
         setOptionalText(claimLabel, quotedComment.map(text -> text + " is violated").orElse(""));
         headlineLabel.pseudoClassStateChanged(
                 PseudoClass.getPseudoClass("secondary"), quotedComment.isPresent());
+        showLines();
     }
 
     /// Uses smaller text and margins, to leave room for the editor.
@@ -80,33 +93,16 @@ public final class BannerView extends HBox {
         pseudoClassStateChanged(PseudoClass.getPseudoClass("compact"), isCompact);
     }
 
-    /// Shows or hides the monospaced values, which can take several lines.
-    public void setValuesShown(boolean isShown) {
-        showsValues = isShown;
-        Panes.setShown(monospacedLabel, isShown && !monospacedLabel.getText().isEmpty());
-    }
-
-    /// Sets whether long values wrap, or are cut off after one line. Their tooltip is complete.
-    public void setValuesWrapped(boolean isWrapped) {
-        monospacedLabel.setWrapText(isWrapped);
-    }
-
-    private static Label wrappingLabel(String styleClass) {
+    private static Label createLabel(String styleClass) {
         var label = new Label();
         label.getStyleClass().add(styleClass);
-        label.setWrapText(true);
+
         label.setMinHeight(USE_PREF_SIZE);
         return label;
     }
 
     private void showBanner(Banner banner) {
-        headlineLabel.setText(banner.headline());
-        setOptionalText(detailLabel, banner.detailText());
-        warningsLabel.setText(banner.warnings());
-        Panes.setShown(warningsPane, !banner.warnings().isEmpty());
-        setOptionalText(monospacedLabel, banner.monospacedText());
-        setValuesShown(showsValues);
-        monospacedLabel.setTooltip(Buttons.createTooltip(banner.monospacedText()));
+        showLines();
         getStyleClass()
                 .removeAll(Arrays.stream(Severity.values()).map(BannerView::styleClass).toList());
         getStyleClass().add(styleClass(banner.severity()));
@@ -114,6 +110,61 @@ public final class BannerView extends HBox {
             severity = banner.severity();
             iconHolder.getChildren().setAll(severityIcon(severity));
         }
+    }
+
+    private List<Label> lineLabels() {
+        return List.of(claimLabel, headlineLabel, detailLabel, monospacedLabel, warningsLabel);
+    }
+
+    private void showLines() {
+        var banner = viewModel.banner().get();
+        boolean isUnfolded = detailsButton.isSelected();
+        headlineLabel.setText(isUnfolded ? banner.headline() : firstLineOf(banner.headline()));
+        var line = secondLineOf(banner);
+        showText(detailLabel, line, isUnfolded ? banner.detailText() : banner.summary());
+        showText(monospacedLabel, line, banner.monospacedText());
+        showText(warningsLabel, line, banner.warnings());
+        Panes.setShown(warningsPane, warningsLabel.isVisible());
+        lineLabels().forEach(it -> it.setWrapText(isUnfolded));
+        updateDetailsButton();
+    }
+
+    /// A warning outranks the summary, unless that explains a failure.
+    private Label secondLineOf(Banner banner) {
+        if (!claimLabel.getText().isEmpty()) {
+            return headlineLabel;
+        }
+        boolean explainsFailure = banner.severity() == Severity.BAD && !banner.summary().isEmpty();
+        return banner.warnings().isEmpty() || explainsFailure ? detailLabel : warningsLabel;
+    }
+
+    private void showText(Label label, Label secondLine, String text) {
+        var foldedText = label.equals(secondLine) ? firstLineOf(text) : "";
+        setOptionalText(label, detailsButton.isSelected() ? text : foldedText);
+    }
+
+    private static String firstLineOf(String text) {
+        return text.lines().findFirst().orElse("");
+    }
+
+    /// Offers the details only if something is hidden, and counts the hidden warnings.
+    private void updateDetailsButton() {
+        var banner = viewModel.banner().get();
+        long warningCount =
+                banner.warnings().lines().count() - warningsLabel.getText().lines().count();
+        boolean hidesText =
+                warningCount > 0
+                        || !headlineLabel.getText().equals(banner.headline())
+                        || !detailLabel.getText().equals(banner.detailText())
+                        || !banner.monospacedText().isEmpty()
+                        || lineLabels().stream()
+                                .anyMatch(it -> it.isVisible() && it.isTextTruncated());
+        var suffix =
+                warningCount > 0
+                        ? " (" + TextFormat.formatCount(warningCount, "warning") + ")"
+                        : "";
+        detailsButton.setText(detailsButton.isSelected() ? "Hide details" : "Details" + suffix);
+        Panes.setShown(detailsButton, hidesText || detailsButton.isSelected());
     }
 
     private static void setOptionalText(Label label, String text) {

@@ -118,7 +118,10 @@ public final class BannerViewModel {
                                         .formatted(prefixTrace.length(), resultBanner.detailText())
                                         .strip(),
                                 resultBanner.monospacedText(),
-                                resultBanner.warnings()))
+                                resultBanner.warnings(),
+                                "Searched from state %,d. %s"
+                                        .formatted(prefixTrace.length(), resultBanner.summary())
+                                        .strip()))
                 .orElse(resultBanner);
     }
 

@@ -29,6 +29,9 @@ class BannerTest {
                         + " fingerprint collision probability 2.2e-15. Goals reached: Started.",
                 summary.detailText());
         assertEquals(
+                "288 distinct states, 864 generated, 144 left on the queue, depth 7, 0.21 s.",
+                summary.summary());
+        assertEquals(
                 "Warning: Take was never enabled.\nWarning: NeverTwice was never evaluated:"
                         + " no explored state has values for its parameters.",
                 summary.warnings());

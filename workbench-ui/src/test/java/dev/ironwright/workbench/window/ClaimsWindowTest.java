@@ -117,7 +117,8 @@ class ClaimsWindowTest {
             window.await(
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
-            assertEquals("Fill: is full", window.text(".banner-evidence"));
+            window.click("#banner-details");
+assertEquals("Fill: is full", window.text(".banner-evidence"));
             window.screenshot("40-goal-missed");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             selectClaim(window, "Overflows");

@@ -127,6 +127,7 @@ class LongTraceWindowTest {
     }
 
     private static void assertTextCanBeCopied(OpenWindow window) {
+        window.click("#banner-details");
         window.drag(".banner-headline", ".banner-evidence");
         window.screenshot("90-selected-text");
         window.press(KeyCode.CONTROL, KeyCode.C);

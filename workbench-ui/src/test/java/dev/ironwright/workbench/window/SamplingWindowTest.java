@@ -92,6 +92,7 @@ class SamplingWindowTest {
             window.until(
                     "the counterexample", () -> window.model().pageProperty().get() == Page.TRACE);
             window.screenshot("75-deep-bug");
+            window.click("#banner-details");
             var detail = window.text(".banner-detail");
             assertTrue(detail.contains("may not be the shortest"), detail);
         }

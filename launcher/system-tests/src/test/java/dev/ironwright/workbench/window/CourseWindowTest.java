@@ -1,13 +1,10 @@
 package dev.ironwright.workbench.window;
 
-import java.util.Collections;
-import com.google.common.reflect.Reflection;
-import java.lang.reflect.InvocationHandler;
-import dev.ironwright.workbench.services.CourseService.LevelResult;
-import dev.ironwright.workbench.services.CourseService;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.reflect.Reflection;
 
 import dev.ironwright.launcher.cli.course.WindowCourse;
 import dev.ironwright.protocols.loader.Loader;
@@ -15,7 +12,9 @@ import dev.ironwright.protocols.loader.ModelJar;
 import dev.ironwright.workbench.course.GradingState;
 import dev.ironwright.workbench.course.GradingState.Phase;
 import dev.ironwright.workbench.explore.hosts.HostsView;
+import dev.ironwright.workbench.services.CourseService;
 import dev.ironwright.workbench.services.CourseService.Lesson;
+import dev.ironwright.workbench.services.CourseService.LevelResult;
 import dev.ironwright.workbench.source.CompilationState;
 import dev.ironwright.workbench.source.OpenFile;
 import dev.ironwright.workbench.state.Page;
@@ -32,8 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,24 @@ class CourseWindowTest {
 
     @TempDir private Path folder;
 
+    private static void readCounterexample(OpenWindow window) {
+        var hint = window.text("#level-2 .level-hint");
+        window.click("#level-2 .level-counterexample");
+        window.await(window.model().pageProperty(), Page.TRACE::equals);
+        assertEquals(hint, window.text(".trace-hint"));
+        assertEquals("“At most one value is chosen” is violated", window.text(".banner-claim"));
+        assertFalse(Fx.call(() -> window.shows(".banner-evidence")));
+        assertTrue(Fx.call(() -> window.node(".banner").getLayoutBounds().getHeight()) < 60);
+        window.click("#banner-details");
+        assertFalse(window.text(".banner-evidence").contains("Optional["));
+        window.click("#banner-details");
+        window.until("the step", () -> window.shows("#step-code .code-area"));
+        window.until("the claim", () -> window.shows("#claim-code .code-area"));
+        window.click("#show-sequence");
+        LaptopScreen.assertShowsSteps(window, 8);
+        captureWithoutTheSolution(window);
+    }
+
     /// Selects a step whose code is in the handout, because students see this picture.
     private static void captureWithoutTheSolution(OpenWindow window) {
         Fx.run(() -> {
@@ -58,7 +77,7 @@ class CourseWindowTest {
             trace.selectState(promises.getLast().stateIndex());
         });
         window.until("the step", () -> window.shows("#step-code .code-area"));
-assertFalse(Fx.call(() -> window.shows("#generated-code")));
+        assertFalse(Fx.call(() -> window.shows("#generated-code")));
         LaptopScreen.capture(window, "lab-counterexample");
     }
 
@@ -90,17 +109,7 @@ assertFalse(Fx.call(() -> window.shows("#generated-code")));
                     window.text("#level-2 .level-hint")
                             .contains("voted for the first chosen value"));
             window.screenshot("course-lab-failed");
-            var hint = window.text("#level-2 .level-hint");
-window.click("#level-2 .level-counterexample");
-            window.await(window.model().pageProperty(), Page.TRACE::equals);
-assertEquals(hint, window.text(".trace-hint"));
-            assertEquals("“At most one value is chosen” is violated", window.text(".banner-claim"));
-            assertFalse(window.text(".banner-evidence").contains("Optional["));
-            window.until("the step", () -> window.shows("#step-code .code-area"));
-            window.until("the claim", () -> window.shows("#claim-code .code-area"));
-            window.click("#show-sequence");
-            LaptopScreen.assertShowsSteps(window, 8);
-            captureWithoutTheSolution(window);
+            readCounterexample(window);
             assertEquals("my paxos", Fx.call(() -> window.model().modelTitle().get()));
             window.click("#banner-source");
             awaitEditor(window, "PaxosLab.java");
@@ -169,29 +178,31 @@ assertEquals(hint, window.text(".trace-hint"));
     @Test
     void paxosLectureShowsFiveStepsAndAReasonForEachAnswerThenContinuesWithTheDuel() {
         try (var window = openStartPage(Theme.LIGHT)) {
-window.open("die-hard");
-window.click("#page-explore");
-window.click("#show-overview");
-window.click("#page-start");
-window.click("#lesson-paxos");
-window.await(window.model().modelTitle(), "paxos"::equals);
-window.until("the lecture", () -> window.shows("#host-acceptor0"));
-ExploreWindowTest.settle(window);
-assertTrue(Fx.call(() -> window.shows(".sequence")));
-var explore = window.model().explore();
+            window.open("die-hard");
+            window.click("#page-explore");
+            window.click("#show-overview");
+            window.click("#page-start");
+            window.click("#lesson-paxos");
+            window.await(window.model().modelTitle(), "paxos"::equals);
+            window.until("the lecture", () -> window.shows("#host-acceptor0"));
+            ExploreWindowTest.settle(window);
+            assertTrue(Fx.call(() -> window.shows(".sequence")));
+            var explore = window.model().explore();
             var firstPart = Fx.call(explore::explorationTree).orElseThrow();
             int questionCount = 0;
-int blankCount = 0;
+            int blankCount = 0;
             while (Fx.call(
                     () ->
                             explore.isSearchDisabled()
                                     || firstPart.currentNode().lastVisitedChild().isPresent())) {
-double captionTop = captionTop(window);
-window.press(KeyCode.PAGE_DOWN); ExploreWindowTest.settle(window);
-if (Fx.call(() -> window.shows(".slide-note")) && window.text(".slide-note").isEmpty()) {
-assertEquals(captionTop, captionTop(window), 1);
-blankCount++;
-}
+                double captionTop = captionTop(window);
+                window.press(KeyCode.PAGE_DOWN);
+                ExploreWindowTest.settle(window);
+                if (Fx.call(() -> window.shows(".slide-note"))
+                        && window.text(".slide-note").isEmpty()) {
+                    assertEquals(captionTop, captionTop(window), 1);
+                    blankCount++;
+                }
                 if (Fx.call(() -> window.shows("#answer"))) {
                     LaptopScreen.capture(window, "lecture-" + ++questionCount);
                 } else if (Fx.call(() -> window.shows(".slide-answer"))) {
@@ -203,15 +214,15 @@ blankCount++;
                 LaptopScreen.assertLifelinesAreUnderCards(window);
             }
             assertTrue(blankCount > 0);
-window.press(KeyCode.PAGE_DOWN);
+            window.press(KeyCode.PAGE_DOWN);
             window.await(explore.scenario().titleProperty(), "Duelling proposers"::equals);
         }
     }
 
-private static double captionTop(OpenWindow window) {
-Fx.awaitPulses(2);
-return Fx.call(() -> Nodes.screenBounds(window.node(".caption-pane")).getMinY());
-}
+    private static double captionTop(OpenWindow window) {
+        Fx.awaitPulses(2);
+        return Fx.call(() -> Nodes.screenBounds(window.node(".caption-pane")).getMinY());
+    }
 
     @Tag("integration")
     @Test
@@ -310,32 +321,41 @@ return Fx.call(() -> Nodes.screenBounds(window.node(".caption-pane")).getMinY())
     }
 
     @Tag("integration")
-@Test
-void levelThatTimesOutIsNotGradedUntilItGetsMoreTime() throws IOException {
-var labFolder = folder.resolve("lock");
-COURSE.createWorkingCopy(lesson("lock"), labFolder);
-var lab = COURSE.readLab(labFolder);
-var timeout = new LevelResult(0, false, "Time ran out.", "", List.of(), Optional.empty(), true);
-var pass = new LevelResult(20, true, "", "", List.of(), Optional.empty(), false);
-InvocationHandler slowGrader = (_, method, arguments) -> method.getName().equals("grade")
-? Collections.nCopies(lab.levels().size(), arguments[1].equals(1) ? timeout : pass) : method.invoke(COURSE, arguments);
-try (var window = openStartPage(Theme.LIGHT)) {
-Fx.run(() -> window.model().course().install(Reflection.newProxy(CourseService.class, slowGrader)));
-window.open(labFolder.toString());
-awaitEditor(window, "HandOver.java");
-window.click("#grade");
-awaitGrade(window);
-window.screenshot("course-not-graded");
-assertEquals("not graded", window.text("#level-1 .level-points"));
-assertTrue(window.text(".lab-summary").endsWith(" not graded"));
-assertFalse(Fx.call(() -> window.shows(".level-failed")));
-window.click("#grade-longer");
-window.until("the grade", () -> window.shows(".level-passed"));
-assertFalse(Fx.call(() -> window.shows("#grade-longer")));
-}
-}
+    @Test
+    void levelThatTimesOutIsNotGradedUntilItGetsMoreTime() throws IOException {
+        var labFolder = folder.resolve("lock");
+        COURSE.createWorkingCopy(lesson("lock"), labFolder);
+        var lab = COURSE.readLab(labFolder);
+        var timeout =
+                new LevelResult(0, false, "Time ran out.", "", List.of(), Optional.empty(), true);
+        var pass = new LevelResult(20, true, "", "", List.of(), Optional.empty(), false);
+        InvocationHandler slowGrader =
+                (_, method, arguments) ->
+                        method.getName().equals("grade")
+                                ? Collections.nCopies(
+                                        lab.levels().size(),
+                                        arguments[1].equals(1) ? timeout : pass)
+                                : method.invoke(COURSE, arguments);
+        try (var window = openStartPage(Theme.LIGHT)) {
+            Fx.run(() ->
+                    window.model()
+                            .course()
+                            .install(Reflection.newProxy(CourseService.class, slowGrader)));
+            window.open(labFolder.toString());
+            awaitEditor(window, "HandOver.java");
+            window.click("#grade");
+            awaitGrade(window);
+            window.screenshot("course-not-graded");
+            assertEquals("not graded", window.text("#level-1 .level-points"));
+            assertTrue(window.text(".lab-summary").endsWith(" not graded"));
+            assertFalse(Fx.call(() -> window.shows(".level-failed")));
+            window.click("#grade-longer");
+            window.until("the grade", () -> window.shows(".level-passed"));
+            assertFalse(Fx.call(() -> window.shows("#grade-longer")));
+        }
+    }
 
-private static void clickButton(OpenWindow window, String text) {
+    private static void clickButton(OpenWindow window, String text) {
         window.until(
                 "the button " + text,
                 () -> {
