@@ -29,11 +29,7 @@ record ClaimsPageFactory(
                             sourceView.jumpTo(location.fileName(), location.line(), 1);
                         },
                         () -> viewModel.traceFiles().save(choosers));
-        var checkSelectedButton = commands.runCommands().checkSelectedClaim().createButton();
-        checkSelectedButton.setId("check-claim");
-        var checkAllButton = commands.runCommands().checkAllClaims().createButton();
-        checkAllButton.setId("check-claims");
         return new ClaimsPage(
-                viewModel.claims(), pageCommands, checkSelectedButton, checkAllButton);
+                viewModel.claims(), pageCommands, commands.runCommands().checkAllClaims(), commands.runCommands().checkSelectedClaim());
     }
 }

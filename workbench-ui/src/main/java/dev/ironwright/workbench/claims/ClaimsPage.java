@@ -1,10 +1,10 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
 import dev.ironwright.workbench.controls.PlaceholderPane;
 
 import javafx.beans.binding.Bindings;
-import javafx.scene.control.Button;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -20,8 +20,11 @@ public final class ClaimsPage extends StackPane {
 
     private final ClaimsTable table;
 
-    /// @param searchButtons the buttons that check claims by a search
-    public ClaimsPage(ClaimsPageViewModel model, ClaimCommands commands, Button... searchButtons) {
+    public ClaimsPage(
+            ClaimsPageViewModel model,
+            ClaimCommands commands,
+            Command checkAll,
+            Command checkSelected) {
         table = new ClaimsTable(model);
         getStyleClass().add("claims-page");
         var placeholder =
@@ -54,7 +57,8 @@ public final class ClaimsPage extends StackPane {
                                 table.expandedItemCountProperty(),
                                 splitPane.heightProperty(),
                                 result));
-        var content = new VBox(new ProofToolbar(model, commands, searchButtons), splitPane);
+        var content =
+                new VBox(new ProofToolbar(model, commands, checkAll, checkSelected), splitPane);
         getChildren().addAll(content, placeholder);
         model.allRowsProperty()
                 .subscribe(rows -> {

@@ -21,7 +21,8 @@ final class ControlWording {
         return switch (advice) {
             case SEARCH_FOR_LEMMAS -> "select Search for lemmas under Options";
             case SAVE_LEMMAS -> "click Save lemmas";
-            case REPLACE_LEMMAS -> "click Infer and prove, and then Replace saved lemmas";
+            case REPLACE_LEMMAS ->
+                    "choose Infer and prove under More, and then click Replace saved lemmas";
             case INCREASE_TIME_LIMIT -> "Increase Time limit under Options";
             case PROVE_LEMMA -> "select it and click Prove";
             case SELECT_CLAIM, SHOW_OTHER_CLAIM -> "select it in the table";
@@ -32,13 +33,12 @@ final class ControlWording {
             case CHECK_REFINEMENT -> "Select %s and click Prove";
             case SEED_CANNOT_HELP, TRY_ANOTHER_SEED -> "";
             case CHECK_LIVENESS_AT_BOUNDS ->
-                    "set them on the Model page, and click Check the claim";
-            case SEARCH_AT_BOUNDS -> ": set them on the Model page, and click Check all claims";
+                    "set them on the Model page, and choose Check the claim under More";
+            case SEARCH_AT_BOUNDS -> ": set them on the Model page, and click Check";
             case WITH_FIXED_BOUNDS -> "in Fixed bounds, under Options";
-            case CHECK_ON_NETWORK ->
-                    "Click Check all claims with the Model page's Network set to %s";
+            case CHECK_ON_NETWORK -> "Click Check with the Model page's Network set to %s";
             case DISABLE_SYMMETRY -> "set Symmetry to off on the Model page";
-            case USE_INFERENCE -> "Click Infer lemmas";
+            case USE_INFERENCE -> "Choose Infer lemmas under More";
             case WITH_SEARCH -> "with Check the claim";
             case WITH_INDUCTION -> "by induction";
             case INDUCTION_NAME -> "Check induction";

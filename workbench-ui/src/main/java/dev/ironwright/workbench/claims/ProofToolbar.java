@@ -4,15 +4,21 @@ import atlantafx.base.theme.Styles;
 
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.workbench.controls.Buttons;
+import dev.ironwright.workbench.controls.Command;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.theme.Icons;
 
 import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.StringProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
@@ -30,26 +36,25 @@ final class ProofToolbar extends VBox {
     private final ProofOptions options;
     private final ClaimCommands commands;
 
-    ProofToolbar(ClaimsPageViewModel model, ClaimCommands commands, Button... searchButtons) {
+    ProofToolbar(
+            ClaimsPageViewModel model,
+            ClaimCommands commands,
+            Command checkAll,
+            Command checkSelected) {
         this.model = model;
         this.commands = commands;
         options = model.proof().options();
         getStyleClass().add("proof-toolbar");
-        var proveButton = methodButton(ProofMethod.PROVE, Feather.AWARD, "prove-claims");
-        proveButton.getStyleClass().add(Styles.ACCENT);
-        var bounded = group(Panes.headingLabel("Within the bounds"));
-        bounded.getChildren().addAll(searchButtons);
-        bounded.getChildren()
-                .addAll(
-                        methodButton(
-                                ProofMethod.CHECK_INDUCTION, Feather.REPEAT, "decide-induction"),
-                        methodButton(ProofMethod.INFER_LEMMAS, Feather.ZAP, "infer-lemmas"));
+        var checkButton = checkAll.createButton();
+        checkButton.setId("check-claims");
+        checkButton.setText("Check");
+        var proveButton = createProveButton();
         var optionsPane = createOptions();
-        var unbounded =
+        var verification =
                 group(
-                        Panes.headingLabel("For all bounds"),
+                        checkButton,
                         proveButton,
-                        methodButton(ProofMethod.INFER_AND_PROVE, Feather.ZAP, "infer-and-prove"),
+                        createMenu(checkSelected),
                         createOptionsButton(optionsPane));
         var cancelButton =
                 Buttons.labelledButton(
@@ -71,7 +76,7 @@ final class ProofToolbar extends VBox {
         exportButton.setId("export-proof");
         getChildren()
                 .addAll(
-                        new FlowPane(20, 6, unbounded, bounded, group(cancelButton, exportButton)),
+                        new FlowPane(20, 6, verification, group(cancelButton, exportButton)),
                         optionsPane);
     }
 
@@ -87,21 +92,47 @@ final class ProofToolbar extends VBox {
         return button;
     }
 
-    private Button methodButton(ProofMethod method, Feather icon, String id) {
+    private Button createProveButton() {
+        var method = ProofMethod.PROVE;
         var button =
                 Buttons.labelledButton(
-                        icon,
-                        method.label(),
-                        method.helpText(),
-                        () -> {
-                            // Otherwise the focus would move to another command when this one is
-                            // disabled.
-                            Panes.keepFocusWithin(this);
-                            commands.startProof().accept(method);
-                        });
-        button.setId(id);
-        button.disableProperty().bind(model.proof().isBusy().or(Bindings.not(commands.canStart())));
+                        Feather.AWARD, method.label(), method.helpText(), () -> start(method));
+        button.setId("prove-claims");
+        button.getStyleClass().add(Styles.ACCENT);
+        button.disableProperty().bind(cannotStart());
         return button;
+    }
+
+    private MenuButton createMenu(Command checkSelected) {
+        var checkItem = checkSelected.createMenuItem();
+        checkItem.setAccelerator(null); // The menu bar has installed the shortcut.
+        var menu = new MenuButton("More", null, checkItem);
+        menu.setId("more-verification");
+        menu.getItems()
+                .addAll(
+                        methodItem(ProofMethod.CHECK_INDUCTION, Feather.REPEAT),
+                        methodItem(ProofMethod.INFER_LEMMAS, Feather.ZAP),
+                        new SeparatorMenuItem(),
+                        methodItem(ProofMethod.INFER_AND_PROVE, Feather.ZAP));
+        return menu;
+    }
+
+    private MenuItem methodItem(ProofMethod method, Feather icon) {
+        var scope = method.isBounded() ? " within the bounds" : " for all bounds";
+        var item = new MenuItem(method.label() + scope, Icons.of(icon));
+        item.setOnAction(_ -> start(method));
+        item.disableProperty().bind(cannotStart());
+        return item;
+    }
+
+    private BooleanBinding cannotStart() {
+        return model.proof().isBusy().or(Bindings.not(commands.canStart()));
+    }
+
+    private void start(ProofMethod method) {
+        // Otherwise the focus would move to another command when this one is disabled.
+        Panes.keepFocusWithin(this);
+        commands.startProof().accept(method);
     }
 
     private FlowPane createOptions() {

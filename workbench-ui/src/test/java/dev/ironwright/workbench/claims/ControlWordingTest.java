@@ -84,7 +84,7 @@ class ControlWordingTest {
                             () -> texts.add(Advice.USE_INFERENCE.text()));
                     return texts;
                 };
-        assertEquals(List.of("Click Infer lemmas"), ControlWording.during(check));
+        assertEquals(List.of("Choose Infer lemmas under More"), ControlWording.during(check));
         assertEquals("Use infer", check.get().getLast());
     }
 }

@@ -118,7 +118,7 @@ class ClaimsWindowTest {
                     window.model().searchRun().stateProperty(),
                     RunState.Finished.class::isInstance);
             window.click("#banner-details");
-assertEquals("Fill: is full", window.text(".banner-evidence"));
+            assertEquals("Fill: is full", window.text(".banner-evidence"));
             window.screenshot("40-goal-missed");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             selectClaim(window, "Overflows");
@@ -161,7 +161,7 @@ assertEquals("Fill: is full", window.text(".banner-evidence"));
             set(window, "fair", "true");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             selectClaim(window, "EveryHostGetsTheLock");
-            window.click("#check-claim");
+            ProofWindowTest.chooseMore(window, "Check the claim");
             awaitCheck(window);
             awaitExplanation(window);
             window.until(
@@ -181,7 +181,7 @@ assertEquals("Fill: is full", window.text(".banner-evidence"));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             ProofWindowTest.awaitLemmas(window);
             window.click("#prove-HolderIsLast");
-            window.click("#decide-induction");
+            ProofWindowTest.chooseMore(window, "Check induction");
             var result = ProofWindowTest.awaitResult(window);
             assertTrue(
                     Objects.requireNonNull(result.claims().get("MutualExclusion"))
@@ -213,7 +213,7 @@ assertEquals("Fill: is full", window.text(".banner-evidence"));
             open(window, file.toString());
             set(window, "clients", "2");
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
-            window.click("#infer-lemmas");
+            ProofWindowTest.chooseMore(window, "Infer lemmas");
             var lemmas = ProofWindowTest.awaitResult(window).suggestions();
             window.click(".lemma-details");
             assertTrue(lemmas.size() > 1);

@@ -133,10 +133,11 @@ class FailedProofWindowTest {
         return window;
     }
 
-    static ProofResult run(OpenWindow window, String button) {
+    /// @param button a selector, or an item of the More menu
+static ProofResult run(OpenWindow window, String button) {
         var earlier = Fx.call(window.model().claims().proof().resultProperty()::get);
         window.await(window.model().claimActions().canCheck(), it -> it);
-        window.click(button);
+        if (button.startsWith("#")) { window.click(button); } else { ProofWindowTest.chooseMore(window, button); }
         return ProofWindowTest.awaitResult(window, it -> !earlier.equals(Optional.of(it)));
     }
 
@@ -318,7 +319,7 @@ class FailedProofWindowTest {
     void inferenceBuildsOnExistingLemmas() throws IOException {
         try (var window = open(MODEL, LOCKED + HOT)) {
             window.click("#prove-Cools");
-            for (var button : List.of("#infer-lemmas", "#infer-and-prove")) {
+            for (var button : List.of("Infer lemmas", "Infer and prove")) {
                 var result = run(window, button);
                 assertEquals(Severity.GOOD, result.verdict().severity(), result::toString);
                 var lemmas = Values.concat(result.suggestions(), result.foundLemmas());

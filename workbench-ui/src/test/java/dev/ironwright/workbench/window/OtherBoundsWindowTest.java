@@ -92,7 +92,7 @@ class OtherBoundsWindowTest {
                                     .anyMatch(cell -> Nodes.containsText(cell, "is in round 4 (")));
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             assertEquals("holds: 1 claim · at rounds=3 (default 4)", window.text(".banner-detail"));
-            window.click("#infer-lemmas");
+            ProofWindowTest.chooseMore(window, "Infer lemmas");
             var lemmas = ProofWindowTest.awaitResult(window).suggestions();
             window.screenshot("lemmas-with-known-violation");
             assertTrue(Fx.call(() -> window.shows(".banner-bad")));

@@ -286,7 +286,7 @@ class ProofWindowTest {
                     saved.replace("0, false, false,", "0, false, true,")
                             .replace(" == self.", " != self.");
             Files.writeString(file, changed);
-            window.click("#infer-and-prove");
+            chooseMore(window, "Infer and prove");
             awaitResult(window, it -> it.found().isPresent());
             assertEquals(
                     Set.of("NeverNegative"),
@@ -297,7 +297,14 @@ class ProofWindowTest {
         }
     }
 
-    /// Saves the found lemmas, and waits for the proof that needs no search.
+    /// Chooses one of the less common kinds of verification.
+static void chooseMore(OpenWindow window, String item) {
+window.await(window.model().claimActions().canCheck(), it -> it);
+window.click("#more-verification");
+MenuBarWindowTest.chooseInShownMenu(item);
+}
+
+/// Saves the found lemmas, and waits for the proof that needs no search.
     static void saveLemmas(OpenWindow window) {
         window.clickEnabled("#save-lemmas");
         assertTrue(awaitResult(window, it -> it.found().isEmpty()).isProved());
