@@ -50,9 +50,6 @@ final class ClaimTree {
         }
     }
 
-    /// A lemma that the latest proof found, and that is not saved.
-    record FoundLemma(String name, String statement) implements Entry {}
-
     /// The parent of the lemmas that no theorem names, and that several may use.
     record SharedLemmas() implements Entry {
         @Override
@@ -119,24 +116,12 @@ final class ClaimTree {
         if (provable.size() == 1) {
             layout.children.putAll(provable.getFirst().name(), unnamed);
         }
-        var found =
-                Values.map(
-                        proof.map(ProofResult::foundLemmas).orElse(List.of()),
-                        it -> new Branch(new FoundLemma(it.name(), it.statement()), List.of()));
-        for (var root : roots) {
-            var branch = layout.branchOf(root, true);
-            branches.add(
-                    theorems.equals(List.of(root))
-                            ? new Branch(branch.entry(), Values.concat(branch.children(), found))
-                            : branch);
-        }
+        roots.forEach(root -> branches.add(layout.branchOf(root, true)));
         var shared = new ArrayList<Branch>();
         if (provable.size() != 1) {
             unnamed.forEach(it -> shared.add(layout.branchOf(it, false)));
         }
-        if (theorems.size() != 1) {
-            shared.addAll(found);
-        }
+
         if (!shared.isEmpty()) {
             branches.add(new Branch(new SharedLemmas(), shared));
         }

@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.ironwright.workbench.claims.ClaimTree.Branch;
 import dev.ironwright.workbench.claims.ClaimTree.ClaimEntry;
 import dev.ironwright.workbench.claims.ClaimTree.Entry;
-import dev.ironwright.workbench.claims.ClaimTree.FoundLemma;
 import dev.ironwright.workbench.claims.ClaimTree.PremiseEntry;
 import dev.ironwright.workbench.claims.ClaimTree.SharedLemmas;
 import dev.ironwright.workbench.controls.Buttons;
@@ -129,7 +128,7 @@ final class ClaimsTable extends TreeTableView<Entry> {
             case ClaimEntry it -> it.kindText();
             case PremiseEntry it ->
                     it.premise().kind() == Premise.Kind.ASSUMPTION ? "assumption" : "contract";
-            case FoundLemma _ -> "found lemma";
+
             case SharedLemmas _ -> "";
         };
     }
@@ -222,7 +221,7 @@ final class ClaimsTable extends TreeTableView<Entry> {
                         switch (entry) {
                             case ClaimEntry it -> Optional.of(it.name());
                             case PremiseEntry it -> Optional.of(it.claimName());
-                            case SharedLemmas _, FoundLemma _ -> Optional.empty();
+                            case SharedLemmas _ -> Optional.empty();
                         });
     }
 

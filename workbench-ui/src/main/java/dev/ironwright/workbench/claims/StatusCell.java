@@ -3,7 +3,7 @@ package dev.ironwright.workbench.claims;
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
 import dev.ironwright.workbench.claims.ClaimTree.ClaimEntry;
 import dev.ironwright.workbench.claims.ClaimTree.Entry;
-import dev.ironwright.workbench.claims.ClaimTree.FoundLemma;
+
 import dev.ironwright.workbench.claims.ClaimTree.PremiseEntry;
 import dev.ironwright.workbench.claims.ClaimTree.SharedLemmas;
 import dev.ironwright.workbench.controls.Buttons;
@@ -34,13 +34,6 @@ final class StatusCell extends TreeTableCell<Entry, Entry> {
                 switch (entry) {
                     case null -> null;
                     case SharedLemmas _ -> null;
-                    case FoundLemma it ->
-                            proof.currentProof().isPresent()
-                                    ? label("proved", iconOf(ClaimVerdict.PROVED), it.statement())
-                                    : label(
-                                            "outdated",
-                                            iconOf(ClaimVerdict.NOT_CHECKED),
-                                            it.statement());
                     case ClaimEntry it -> claimLabel(it.row());
                     case PremiseEntry it -> premiseLabel(it.premise());
                 });

@@ -265,7 +265,8 @@ class ProofWindowTest {
             assertTrue(verdict.startsWith("Proved: NeverNegative. For all executions"), verdict);
             window.screenshot("proof-inferred");
             var name = awaitResult(window).foundLemmas().getFirst().name();
-            window.clickLine(".claims-table", name);
+            assertTrue(FailedProofWindowTest.text(window, "#proof-result").contains(name));
+assertFalse(FailedProofWindowTest.text(window, ".claims-table").contains(name));
             Fx.run(() -> window.model().runActions().generateCode(output));
             var export =
                     window.await(
