@@ -23,13 +23,16 @@ record ClaimsPageFactory(
                         actions::insertLemmas,
                         actions::saveFoundLemmas,
                         actions.isSourceEditable(),
-                        viewModel::openTrace,
+                        viewModel::openTraces,
                         location -> {
                             viewModel.pageProperty().set(Page.MODEL);
                             sourceView.jumpTo(location.fileName(), location.line(), 1);
                         },
                         () -> viewModel.traceFiles().save(choosers));
         return new ClaimsPage(
-                viewModel.claims(), pageCommands, commands.runCommands().checkAllClaims(), commands.runCommands().checkSelectedClaim());
+                viewModel.claims(),
+                pageCommands,
+                commands.runCommands().checkAllClaims(),
+                commands.runCommands().checkSelectedClaim());
     }
 }

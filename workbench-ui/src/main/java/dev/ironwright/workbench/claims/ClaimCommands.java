@@ -1,13 +1,14 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.protocols.Values;
 import dev.ironwright.workbench.claims.ProofResult.Suggestion;
 import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.value.ObservableBooleanValue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The operations that the Claims page delegates to the window.
 ///
@@ -21,11 +22,30 @@ public record ClaimCommands(
         Consumer<List<Suggestion>> insertLemmas,
         Runnable saveLemmas,
         ObservableBooleanValue isSourceEditable,
-        Consumer<DisplayedTrace> openTrace,
+        Consumer<List<DisplayedTrace>> openTraces,
         Consumer<ProofResult.Location> showSource,
         Runnable exportPage) {
 
-    List<ReportLineView> viewsOf(List<ReportLine> lines) {
-        return Values.map(lines, it -> new ReportLineView(it, openTrace));
+    ReportLineView viewOf(ReportLine line) {
+        return new ReportLineView(line, it -> openTraces.accept(List.of(it)));
+    }
+
+    /// Gives only the first trace a link, which opens it together with all the others.
+    List<ReportLineView> viewsOf(List<ReportLine> lines, List<DisplayedTrace> furtherTraces) {
+        var traces =
+                Stream.concat(
+                                lines.stream().flatMap(it -> it.trace().stream()),
+                                furtherTraces.stream())
+                        .distinct()
+                        .toList();
+        var views = new ArrayList<ReportLineView>();
+        boolean hasLink = false;
+        for (var line : lines) {
+            views.add(
+                    new ReportLineView(
+                            hasLink ? line.withoutTrace() : line, _ -> openTraces.accept(traces)));
+            hasLink |= line.trace().isPresent();
+        }
+        return views;
     }
 }

@@ -13,7 +13,6 @@ import dev.ironwright.workbench.results.store.ResultStore;
 import dev.ironwright.workbench.run.ConfiguredModel;
 import dev.ironwright.workbench.services.BackendServices;
 import dev.ironwright.workbench.services.Threads;
-import dev.ironwright.workbench.trace.model.DisplayedTrace;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
@@ -25,7 +24,6 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +33,6 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// Tracks the result of each claim and lemma. Checks claims together in one search, then
 /// individually if a violation ended that search before they were decided.
@@ -60,7 +57,7 @@ public final class ClaimsPageViewModel {
     private final ReadOnlyObjectWrapper<ClaimEvidence> claimEvidence =
             new ReadOnlyObjectWrapper<>(ClaimEvidence.NONE);
     private final StringBinding statusText;
-    private final ObservableValue<Optional<DisplayedTrace>> currentTrace;
+
     private final BooleanBinding isBusy =
             Bindings.createBooleanBinding(() -> runningTask.get().isPresent(), runningTask);
     private final Queue<CheckTask> pendingTasks = new ArrayDeque<>();
@@ -101,12 +98,6 @@ public final class ClaimsPageViewModel {
         statusText =
                 Bindings.createStringBinding(
                         this::computeStatusText, runningTask, claimSearch.progressProperty());
-        currentTrace =
-                Bindings.createObjectBinding(
-                        this::findCurrentTrace,
-                        inputs,
-                        explanation.linesProperty(),
-                        proof.resultProperty());
         selectedClaimName.subscribe(_ -> updateExplanation());
     }
 
@@ -156,27 +147,6 @@ public final class ClaimsPageViewModel {
     /// Returns the current proofs that are missing from the evidence.
     public List<RepeatableProof> restoredProofs() {
         return results.restoredProofs(inputs.get());
-    }
-
-    /// The trace of the selected claim's failure, or else of the proof; never an outdated one.
-    public ObservableValue<Optional<DisplayedTrace>> currentTraceProperty() {
-        return currentTrace;
-    }
-
-    private Optional<DisplayedTrace> findCurrentTrace() {
-        var lines = new ArrayList<ReportLine>();
-        if (selectedRow().filter(it -> it.status().verdict().isFailure()).isPresent()) {
-            lines.addAll(explanationProperty().get());
-        }
-        selectedClaimName
-                .get()
-                .filter(_ -> proof.currentResult().isPresent())
-                .flatMap(proof::outcomeOf)
-                .ifPresent(it -> lines.addAll(proof.render(it.lines())));
-        return Stream.concat(
-                        lines.stream().flatMap(it -> it.trace().stream()),
-                        proof.currentTraces().stream())
-                .findFirst();
     }
 
     ObservableValue<ResultInputs> inputsProperty() {

@@ -44,7 +44,8 @@ final class ExplanationView extends ScrollPane {
         model.selectedRow()
                 .ifPresent(row -> {
                     content.getChildren().add(createHeading(row));
-                    content.getChildren().addAll(commands.viewsOf(linesOf(row)));
+                    content.getChildren()
+                            .addAll(commands.viewsOf(linesOf(row), model.proof().currentTraces()));
                 });
     }
 

@@ -95,7 +95,10 @@ final class ProofReportView extends ScrollPane {
             showSuggestions(result);
         }
         var lines = result.success().map(ProofResult.Success::basis).orElse(result.lines());
-        content.getChildren().addAll(commands.viewsOf(proof.render(lines)));
+        // The details of a failed claim have the link to all traces of a current result.
+boolean isLinked = isCurrent && result.claims().values().stream().flatMap(it -> proof.render(it.lines()).stream()).anyMatch(it -> it.trace().isPresent());
+var rendered = Values.map(proof.render(lines), it -> isLinked ? it.withoutTrace() : it);
+content.getChildren().addAll(commands.viewsOf(rendered, List.of()));
         if (!result.commandLine().isEmpty()) {
             addLine(Style.HEADING, "Equivalent command");
             addLine(Style.CODE, result.commandLine());
@@ -169,11 +172,11 @@ final class ProofReportView extends ScrollPane {
     }
 
     private VBox createCard(Suggestion suggestion, String text, Button... buttons) {
-        var statement = new ReportLineView(ReportLine.of(Style.TEXT, text), commands.openTrace());
+        var statement = commands.viewOf(ReportLine.of(Style.TEXT, text));
         HBox.setHgrow(statement, Priority.ALWAYS);
         statement.setAlignment(Pos.CENTER_LEFT);
         var details = new VBox(6);
-        details.getChildren().setAll(commands.viewsOf(proof.render(suggestion.details())));
+        details.getChildren().setAll(commands.viewsOf(proof.render(suggestion.details()), List.of()));
         Panes.setShown(details, expandedSuggestions.contains(suggestion));
         var detailsLink =
                 Buttons.linkButton(
@@ -211,6 +214,6 @@ final class ProofReportView extends ScrollPane {
 
     private void addLine(Style style, String text) {
         content.getChildren()
-                .add(new ReportLineView(ReportLine.of(style, text), commands.openTrace()));
+                .add(commands.viewOf(ReportLine.of(style, text)));
     }
 }

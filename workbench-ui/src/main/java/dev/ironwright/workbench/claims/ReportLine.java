@@ -88,7 +88,9 @@ public record ReportLine(
                                 new DocumentBlock.Code(Severity.NEUTRAL, 1, commandLine))));
     }
 
-    /// Returns this line without the marks of success, which an outdated result must not have.
+    ReportLine withoutTrace() { return new ReportLine(style, text, Optional.empty(), figure); }
+
+/// Returns this line without the marks of success, which an outdated result must not have.
     ReportLine asOutdated() {
         return new ReportLine(
                 style == Style.GOOD ? Style.TEXT : style,

@@ -24,7 +24,7 @@ public final class PageBanner {
 
     private final ObservableValue<Page> currentPage;
     private final WindowState workbench;
-    private final ObservableValue<Optional<DisplayedTrace>> claimsTrace;
+    
     private final RunViewModel searchRun;
     private final TraceViewModel trace;
     private final ClaimsPageViewModel claimsPage;
@@ -35,7 +35,7 @@ public final class PageBanner {
 
     public PageBanner(WindowState workbench) {
         this.workbench = workbench;
-        claimsTrace = workbench.claims().currentTraceProperty();
+        
         currentPage = workbench.pageProperty();
         searchRun = workbench.searchRun();
         trace = workbench.trace();
@@ -109,8 +109,7 @@ public final class PageBanner {
                 banner,
                 currentPage,
                 workbench.searchResults().tracesProperty(),
-                searchRun.suspicionsProperty(),
-                claimsTrace);
+                searchRun.suspicionsProperty());
     }
 
     private List<DisplayedTrace> describedTraces() {
@@ -119,15 +118,15 @@ public final class PageBanner {
                     searchRun.suspicionsProperty().get(), it -> DisplayedTrace.of(subject, it));
         }
         var searchTraces = workbench.searchResults().tracesProperty().get();
-        var claimsTraces = claimsTrace.getValue().stream().toList();
+        
         if (computeBanner().isEmpty()) {
             return qualifiedSearchBanner().isEmpty() ? searchTraces : List.of();
         }
         var export = workbench.analyses().codeExport().followUpProperty().get();
         return switch (currentPage.getValue()) {
-            case CLAIMS -> claimsTraces;
+            
             case CLUSTER -> export.counterexample().stream().toList();
-            case START, MODEL, TRACE, EXPLORE, SEARCH -> List.of();
+            case START, MODEL, TRACE, EXPLORE, SEARCH, CLAIMS -> List.of();
         };
     }
 

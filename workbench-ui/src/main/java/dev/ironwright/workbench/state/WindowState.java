@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.state;
 
-import java.util.function.Predicate;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.protocols.loader.Loaded;
@@ -43,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Owns each page's view model, and passes loaded models and results to them.
 public class WindowState {
@@ -70,7 +70,7 @@ public class WindowState {
     private Optional<Loaded> lastCompiled = Optional.empty();
     private final BooleanProperty isClusterOutdated = new SimpleBooleanProperty();
     private boolean mayLeaveEditor;
-private Optional<DisplayedTrace> traceBeforeSearch = Optional.empty();
+    private Optional<DisplayedTrace> traceBeforeSearch = Optional.empty();
 
     protected WindowState(
             BackendServices services,
@@ -140,10 +140,14 @@ private Optional<DisplayedTrace> traceBeforeSearch = Optional.empty();
                 .strategy()
                 .optimizationsDisabledProperty()
                 .subscribe(disabled -> source.setOptimizes(!disabled));
-        searchRun.isRunning().subscribe((_, isRunning) -> {
-if (isRunning) { traceBeforeSearch = trace.displayedTraceProperty().get(); }
-});
-searchRun.stateProperty().subscribe(this::onRunStateChanged);
+        searchRun
+                .isRunning()
+                .subscribe((_, isRunning) -> {
+                    if (isRunning) {
+                        traceBeforeSearch = trace.displayedTraceProperty().get();
+                    }
+                });
+        searchRun.stateProperty().subscribe(this::onRunStateChanged);
         form.commandLine()
                 .subscribe(command -> {
                     searchRun.onCommandLineChanged(source.modelNameOrPathProperty().get(), command);
@@ -221,10 +225,15 @@ searchRun.stateProperty().subscribe(this::onRunStateChanged);
     /// Switches to the Trace page and shows only this trace. A counterexample that a proof or
     /// another check on the Claims page has found is also kept.
     public void openTrace(DisplayedTrace displayedTrace) {
+        openTraces(List.of(displayedTrace));
+    }
+
+    /// Like [#openTrace], for the first of several traces among which the user can choose.
+    public void openTraces(List<DisplayedTrace> traces) {
         if (currentPage.get() == Page.CLAIMS) {
-            counterexamples.keep(displayedTrace);
+            counterexamples.keep(traces.getFirst());
         }
-        trace.showTraces(List.of(displayedTrace));
+        trace.showTraces(traces);
         currentPage.set(Page.TRACE);
     }
 
@@ -411,10 +420,10 @@ searchRun.stateProperty().subscribe(this::onRunStateChanged);
         searchResults.add(
                 search, result, isCurrent ? claims.evidenceProperty().get() : ClaimEvidence.NONE);
         counterexamples.keepAll(subject, result);
-if (hasTurnedToAnotherModel(subject)) {
-return; // The banner still links to the search's traces.
-}
-var traces = new ArrayList<>(searchResults.tracesProperty().get());
+        if (hasTurnedToAnotherModel(subject)) {
+            return; // The banner still links to the search's traces.
+        }
+        var traces = new ArrayList<>(searchResults.tracesProperty().get());
         boolean hasCounterexample = verdict.counterexample().isPresent();
         if (!hasCounterexample && !explore.bugHuntModeProperty().get()) {
             traces.addAll(counterexamples.traces());
@@ -436,14 +445,19 @@ var traces = new ArrayList<>(searchResults.tracesProperty().get());
     }
 
     /// Returns true if the user has opened another model, or its trace, during the search.
-private boolean hasTurnedToAnotherModel(ConfiguredModel subject) {
-Predicate<String> isOther = it -> !ModelPaths.isSameModel(it, subject.modelNameOrPath());
-var displayed = trace.displayedTraceProperty().get();
-return (subject.prefixTrace().isEmpty() && isOther.test(source.modelNameOrPathProperty().get()))
-|| (!displayed.equals(traceBeforeSearch) && displayed.map(it -> it.configuredModel().modelNameOrPath()).filter(isOther).isPresent());
-}
+    private boolean hasTurnedToAnotherModel(ConfiguredModel subject) {
+        Predicate<String> isOther = it -> !ModelPaths.isSameModel(it, subject.modelNameOrPath());
+        var displayed = trace.displayedTraceProperty().get();
+        return (subject.prefixTrace().isEmpty()
+                        && isOther.test(source.modelNameOrPathProperty().get()))
+                || (!displayed.equals(traceBeforeSearch)
+                        && displayed
+                                .map(it -> it.configuredModel().modelNameOrPath())
+                                .filter(isOther)
+                                .isPresent());
+    }
 
-public String notReadyReason() {
+    public String notReadyReason() {
         return readiness.notReadyReason();
     }
 }

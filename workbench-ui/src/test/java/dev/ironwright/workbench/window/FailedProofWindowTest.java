@@ -186,6 +186,12 @@ static ProofResult run(OpenWindow window, String button) {
                     details.contains("state to exclude") && details.contains("shut=false"),
                     details);
             assertEquals(2, result.suggestions().size());
+assertEquals(1, Fx.call(() -> window.all(".open-trace").size()));
+assertFalse(Fx.call(() -> window.shows("#banner-trace")));
+window.click(".open-trace");
+assertEquals(2, Fx.call(() -> window.model().trace().TRACES.get().size()));
+window.screenshot("proof-traces");
+window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
 
             window.click(".insert-lemma");
             window.until("the insertion", () -> window.shows(".inserted-lemma"));
@@ -195,9 +201,7 @@ static ProofResult run(OpenWindow window, String button) {
             window.screenshot("proof-one-inserted");
             assertNothingIsGreen(window);
             assertTrue(text(window, "#claim-details").contains("state to exclude"));
-            assertEquals(
-                    Optional.empty(),
-                    Fx.call(window.model().claims().currentTraceProperty()::getValue));
+            assertEquals(List.of(), Fx.call(window.model().claims().proof()::currentTraces));
             window.click(".insert-lemma");
             window.until("both insertions", () -> window.all(".inserted-lemma").size() == 2);
             assertTrue(run(window, "#prove-claims").isProved());

@@ -14,6 +14,7 @@ import dev.ironwright.workbench.theme.Theme;
 import javafx.application.Platform;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Button;
+import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
 import org.fxmisc.richtext.CodeArea;
@@ -28,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /// Tests proofs on the Claims page.
@@ -169,7 +171,7 @@ class ProofWindowTest {
             assertTrue(awaitVerdict(window).startsWith("Violated: WithinCapacity"));
             window.screenshot("proof-violated-dark");
 
-            window.click("#proof-result .open-trace");
+            window.click(".open-trace");
             window.await(window.model().pageProperty(), Page.TRACE::equals);
             var trace = window.model().trace().displayedTraceProperty().get().orElseThrow();
             assertEquals("violates WithinCapacity", trace.title());
@@ -266,7 +268,7 @@ class ProofWindowTest {
             window.screenshot("proof-inferred");
             var name = awaitResult(window).foundLemmas().getFirst().name();
             assertTrue(FailedProofWindowTest.text(window, "#proof-result").contains(name));
-assertFalse(FailedProofWindowTest.text(window, ".claims-table").contains(name));
+            assertFalse(FailedProofWindowTest.text(window, ".claims-table").contains(name));
             Fx.run(() -> window.model().runActions().generateCode(output));
             var export =
                     window.await(
@@ -298,14 +300,44 @@ assertFalse(FailedProofWindowTest.text(window, ".claims-table").contains(name));
         }
     }
 
-    /// Chooses one of the less common kinds of verification.
-static void chooseMore(OpenWindow window, String item) {
-window.await(window.model().claimActions().canCheck(), it -> it);
-window.click("#more-verification");
-MenuBarWindowTest.chooseInShownMenu(item);
-}
+    @Test
+    void firstOpenObligationIsShownDuringTheLemmaSearchAndSurvivesItsCancellation(
+            @TempDir Path settings) throws IOException {
+        try (var window =
+                FailedProofWindowTest.open(folder, settings, FailedProofWindowTest.MODEL, "")) {
+            var proof = window.model().claims().proof();
+            var duringSearch = new CompletableFuture<String>();
+            Fx.run(() ->
+                    proof.openObligationProperty()
+                            .subscribe((_, _) -> {
+                                proof.cancel();
+                                var labels =
+                                        window.all("#proof-result .label").stream()
+                                                .map(it -> ((Labeled) it).getText());
+                                duringSearch.complete(
+                                        ((Labeled) window.node(".banner-detail")).getText()
+                                                + labels.toList());
+                            }));
+            var result = FailedProofWindowTest.run(window, "#prove-claims");
+            window.screenshot("proof-search-cancelled");
+            assertTrue(
+                    duringSearch.join().matches("(?s)\\d+ s · .*breaks Safe.*state to exclude.*"),
+                    duringSearch::join);
+            assertTrue(result.verdict().text().contains("cancelled"), result::toString);
+            assertTrue(
+                    FailedProofWindowTest.text(window, "#claim-details")
+                            .contains("state to exclude"));
+        }
+    }
 
-/// Saves the found lemmas, and waits for the proof that needs no search.
+    /// Chooses one of the less common kinds of verification.
+    static void chooseMore(OpenWindow window, String item) {
+        window.await(window.model().claimActions().canCheck(), it -> it);
+        window.click("#more-verification");
+        MenuBarWindowTest.chooseInShownMenu(item);
+    }
+
+    /// Saves the found lemmas, and waits for the proof that needs no search.
     static void saveLemmas(OpenWindow window) {
         window.clickEnabled("#save-lemmas");
         assertTrue(awaitResult(window, it -> it.found().isEmpty()).isProved());
