@@ -17,6 +17,11 @@ import java.util.stream.Stream;
 
 /// Computes the status banner of the Claims page.
 public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<String> modelName) {
+    /// Explains a counterexample to induction.
+    public static final String NOT_A_VIOLATION =
+            "The claim may still be true: the counterexample starts in a state that may be"
+                    + " unreachable.";
+
     private static final int MAX_NAMED_CLAIMS = 4;
 
     /// Returns the banner, or empty if the model has no claims.
@@ -95,19 +100,7 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
                         .filter(it -> it.verdict().severity() != Severity.GOOD)
                         .findFirst();
         if (doubtful.isPresent()) {
-            var verdict = doubtful.get().verdict();
-            return new Banner(
-                    verdict.severity(),
-                    proofHeadline(doubtful.get()),
-                    formatVerdictCounts(
-                                    Values.filter(
-                                            rows,
-                                            it ->
-                                                    it.status().verdict()
-                                                            != ClaimVerdict.NOT_CHECKED))
-                            + describeBounds(rows),
-                    "",
-                    knownFailure.orElse(doubtful.get().isProved() ? verdict.toString() : ""));
+            return doubtfulBanner(doubtful.get(), rows, knownFailure);
         }
         if (knownFailure.isPresent()) {
             return new Banner(
@@ -132,6 +125,22 @@ public record ClaimsBanner(ClaimsPageViewModel claimsPage, ObservableValue<Strin
                 headline(rows),
                 counts,
                 "");
+    }
+
+    private Banner doubtfulBanner(
+            ProofResult result, List<ClaimRow> rows, Optional<String> knownFailure) {
+        var verdict = result.verdict();
+        var checked = Values.filter(rows, it -> it.status().verdict() != ClaimVerdict.NOT_CHECKED);
+        var counts = formatVerdictCounts(checked) + describeBounds(rows);
+        // The counts of a search would seem to contradict the headline.
+        var failure = result.isNotInductive() ? NOT_A_VIOLATION : verdict.toString();
+        return new Banner(
+                verdict.severity(),
+                proofHeadline(result),
+                counts,
+                "",
+                knownFailure.orElse(result.isProved() ? verdict.toString() : ""),
+                result.isProved() ? counts : failure);
     }
 
     private static String describeUncovered(List<ClaimRow> rows, ProofResult proof) {

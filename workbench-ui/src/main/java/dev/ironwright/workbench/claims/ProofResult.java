@@ -5,8 +5,10 @@ import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.ReportDocument;
+import dev.ironwright.protocols.Values;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,7 +57,25 @@ public record ProofResult(
     /// The outcome for one claim.
     ///
     /// @param summary a few words, such as `broken by Commit`
-    public record ClaimOutcome(Severity severity, String summary, List<Line> lines) {}
+    /// @param hasFailed whether the claim is violated, or has an open obligation
+    public record ClaimOutcome(
+            Severity severity, String summary, List<Line> lines, boolean hasFailed) {
+        ClaimOutcome(Severity severity, String summary, List<Line> lines) {
+            this(severity, summary, lines, severity == Severity.BAD);
+        }
+
+        /// A claim with an open obligation may still be true, so it is not red.
+        static ClaimOutcome open(String summary, List<Line> lines) {
+            var amberLines =
+                    Values.map(
+                            lines,
+                            it ->
+                                    it.style == ReportLine.Style.BAD
+                                            ? new Line(ReportLine.Style.CAUTION, it.text, it.index)
+                                            : it);
+            return new ClaimOutcome(Severity.CAUTION, summary, amberLines, true);
+        }
+    }
 
     /// A line in one of the model's files.
     public record Location(String fileName, int line) {}
@@ -73,6 +93,15 @@ public record ProofResult(
         return success.isPresent();
     }
 
+    /// Returns true if the result is a counterexample to induction, and not a violation.
+    boolean isNotInductive() {
+        return verdict.severity() == Severity.CAUTION && isNotInductive(verdict);
+    }
+
+    static boolean isNotInductive(Sentence verdict) {
+        return verdict.openingWords().toLowerCase(Locale.ROOT).startsWith("not inductive");
+    }
+
     List<Premise> contractsOf(String claimName) {
         return contracts.stream()
                 .filter(it -> it.claimNames.contains(claimName))
@@ -82,7 +111,7 @@ public record ProofResult(
 
     List<String> failedClaims() {
         return claims.entrySet().stream()
-                .filter(it -> it.getValue().severity() == Severity.BAD)
+                .filter(it -> it.getValue().hasFailed())
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -91,7 +120,7 @@ public record ProofResult(
     ReportDocument toDocument() {
         var out = new DocumentBuilder();
         claims.values().stream()
-                .filter(it -> it.severity() == Severity.BAD)
+                .filter(ClaimOutcome::hasFailed)
                 .forEach(it -> addLines(it.lines(), out));
         addLines(lines, out);
         if (!suggestions.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.claims;
 
+import dev.ironwright.invariants.report.Sentence;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Multimaps;
 
@@ -215,9 +216,7 @@ final class ProofResultBuilder {
                             name ->
                                     claims.put(
                                             name,
-                                            new ClaimOutcome(
-                                                    Severity.BAD,
-                                                    OpenClaims.summaryOf(failures),
+                                            ClaimOutcome.open(OpenClaims.summaryOf(failures),
                                                     lines)),
                             () -> reportLines.addAll(lines));
                 });
@@ -226,9 +225,7 @@ final class ProofResultBuilder {
                 .forEach(it ->
                         claims.put(
                                 it.claim(),
-                                new ClaimOutcome(
-                                        Severity.BAD,
-                                        "progress not proved",
+                                ClaimOutcome.open("progress not proved",
                                         renderer.linesOf(open.reportOf(it)))));
     }
 
@@ -241,7 +238,7 @@ final class ProofResultBuilder {
                     var outcome = inductionOutcome(document, name, List.copyOf(checks));
                     if (!name.equals(InductionReport.TYPE_INVARIANT_NAME)) {
                         claims.put(name, outcome);
-                    } else if (outcome.severity() == Severity.BAD) {
+                    } else if (outcome.hasFailed()) {
                         reportLines.addAll(outcome.lines());
                     }
                 });
@@ -291,11 +288,9 @@ final class ProofResultBuilder {
             return new ClaimOutcome(Severity.BAD, "false initially", lines);
         }
         if (!broken.isEmpty()) {
-            return new ClaimOutcome(
-                    Severity.BAD,
-                    "broken by " + String.join(", ", Values.map(broken, Consecution::actionName)),
-                    lines);
-        }
+            var summary = "broken by " + String.join(", ", Values.map(broken, Consecution::actionName));
+return document.inductionReport().violatedClaimNames().contains(name) ? new ClaimOutcome(Severity.BAD, summary, lines) : ClaimOutcome.open(summary, lines);
+}
         if (!unknown.isEmpty() || initially.severity() == Severity.CAUTION) {
             return new ClaimOutcome(Severity.CAUTION, "undecided", lines);
         }
@@ -340,7 +335,7 @@ final class ProofResultBuilder {
         }
         result.brokenClaimNames()
                 .forEach(it ->
-                        claims.put(it, new ClaimOutcome(Severity.BAD, "not inductive", List.of())));
+                        claims.put(it, ClaimOutcome.open("not inductive", List.of())));
         for (var failure : failures.reversed()) {
             var subject = task.subject().atBoundsOf(failure.instance());
             failure.violation()
@@ -386,6 +381,9 @@ final class ProofResultBuilder {
     private ProofTask.Output build(
             ReportDocument summary, UnaryOperator<ClaimEvidence> addEvidence) {
         var verdict = summary.conclusion().getFirst();
+if (ProofResult.isNotInductive(verdict) && claims.values().stream().noneMatch(it -> it.severity() == Severity.BAD)) {
+verdict = Sentence.caution(verdict.openingWords(), verdict.text());
+}
         var result =
                 new ProofResult(
                         task.method(),

@@ -126,7 +126,7 @@ public final class ProofViewModel {
                         it ->
                                 linesWithTraces.isEmpty()
                                         ? ReportLine.of(it.style(), it.text())
-                                        : linesWithTraces.get(it.index()));
+                                        : linesWithTraces.get(it.index()).withStyle(it.style()));
         return currentResult().isPresent()
                 ? rendered
                 : Values.map(rendered, ReportLine::asOutdated);

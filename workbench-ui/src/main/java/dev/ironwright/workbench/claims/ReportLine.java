@@ -88,9 +88,15 @@ public record ReportLine(
                                 new DocumentBlock.Code(Severity.NEUTRAL, 1, commandLine))));
     }
 
-    ReportLine withoutTrace() { return new ReportLine(style, text, Optional.empty(), figure); }
+    ReportLine withStyle(Style newStyle) {
+        return new ReportLine(newStyle, text, trace, figure);
+    }
 
-/// Returns this line without the marks of success, which an outdated result must not have.
+    ReportLine withoutTrace() {
+        return new ReportLine(style, text, Optional.empty(), figure);
+    }
+
+    /// Returns this line without the marks of success, which an outdated result must not have.
     ReportLine asOutdated() {
         return new ReportLine(
                 style == Style.GOOD ? Style.TEXT : style,

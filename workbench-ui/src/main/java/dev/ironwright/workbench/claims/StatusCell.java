@@ -1,9 +1,9 @@
 package dev.ironwright.workbench.claims;
 
 import dev.ironwright.invariants.internal.status.ClaimVerdict;
+import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.workbench.claims.ClaimTree.ClaimEntry;
 import dev.ironwright.workbench.claims.ClaimTree.Entry;
-
 import dev.ironwright.workbench.claims.ClaimTree.PremiseEntry;
 import dev.ironwright.workbench.claims.ClaimTree.SharedLemmas;
 import dev.ironwright.workbench.controls.Buttons;
@@ -58,14 +58,16 @@ final class StatusCell extends TreeTableCell<Entry, Entry> {
         var text = searchPrefix + outcome.summary();
         var failurePrefix =
                 result.method().isBounded() || row.kind().isLiveness() ? "" : "not proved: ";
+        if (outcome.hasFailed()) {
+            var colour = outcome.severity() == Severity.BAD ? "icon-bad" : "icon-caution";
+            return label(
+                    failurePrefix + outcome.summary(),
+                    Icons.of(Feather.ALERT_TRIANGLE, colour),
+                    text);
+        }
         return switch (outcome.severity()) {
-            case BAD ->
-                    label(
-                            failurePrefix + outcome.summary(),
-                            Icons.of(Feather.ALERT_TRIANGLE, "icon-bad"),
-                            text);
             case GOOD -> label(outcome.summary(), iconOf(ClaimVerdict.HOLDS), text);
-            case CAUTION -> label(text, iconOf(ClaimVerdict.UNKNOWN), text);
+            case CAUTION, BAD -> label(text, iconOf(ClaimVerdict.UNKNOWN), text);
             case NEUTRAL, WORKING, WAITING -> label(text, iconOf(verdict), text);
         };
     }

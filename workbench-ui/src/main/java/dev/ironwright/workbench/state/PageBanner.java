@@ -24,7 +24,7 @@ public final class PageBanner {
 
     private final ObservableValue<Page> currentPage;
     private final WindowState workbench;
-    
+
     private final RunViewModel searchRun;
     private final TraceViewModel trace;
     private final ClaimsPageViewModel claimsPage;
@@ -35,7 +35,7 @@ public final class PageBanner {
 
     public PageBanner(WindowState workbench) {
         this.workbench = workbench;
-        
+
         currentPage = workbench.pageProperty();
         searchRun = workbench.searchRun();
         trace = workbench.trace();
@@ -118,13 +118,12 @@ public final class PageBanner {
                     searchRun.suspicionsProperty().get(), it -> DisplayedTrace.of(subject, it));
         }
         var searchTraces = workbench.searchResults().tracesProperty().get();
-        
+
         if (computeBanner().isEmpty()) {
             return qualifiedSearchBanner().isEmpty() ? searchTraces : List.of();
         }
         var export = workbench.analyses().codeExport().followUpProperty().get();
         return switch (currentPage.getValue()) {
-            
             case CLUSTER -> export.counterexample().stream().toList();
             case START, MODEL, TRACE, EXPLORE, SEARCH, CLAIMS -> List.of();
         };
@@ -186,13 +185,15 @@ public final class PageBanner {
                             "");
             case INCONCLUSIVE ->
                     new Banner(Severity.CAUTION, headline, displayedTrace.violationDetail(), "");
-            case VIOLATED,
-                    NOT_INDUCTIVE,
-                    DEADLOCKED,
-                    FITTING_PREFIX,
-                    MODEL_ERROR,
-                    DIVERGED,
-                    CLOSEST_TO_GOAL ->
+            case NOT_INDUCTIVE -> {
+                boolean isReachable = displayedTrace.title().endsWith(" a reachable state");
+                yield new Banner(
+                        isReachable ? Severity.BAD : Severity.CAUTION,
+                        headline + afterStepsSuffix(stepCount),
+                        isReachable ? "" : ClaimsBanner.NOT_A_VIOLATION,
+                        displayedTrace.violationDetail());
+            }
+            case VIOLATED, DEADLOCKED, FITTING_PREFIX, MODEL_ERROR, DIVERGED, CLOSEST_TO_GOAL ->
                     new Banner(
                             Severity.BAD,
                             headline + afterStepsSuffix(stepCount),

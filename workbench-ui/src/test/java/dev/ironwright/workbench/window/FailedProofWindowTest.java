@@ -1,5 +1,6 @@
 package dev.ironwright.workbench.window;
 
+import dev.ironwright.workbench.claims.ClaimsBanner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -178,7 +179,9 @@ static ProofResult run(OpenWindow window, String button) {
             window.until("the check", () -> window.shows(".banner-good"));
             var result = run(window, "#prove-claims");
             window.screenshot("proof-suggestions");
-            assertTrue(Fx.call(() -> window.shows(".banner-bad")));
+assertTrue(Fx.call(() -> window.shows(".banner-caution")));
+assertEquals(ClaimsBanner.NOT_A_VIOLATION, window.text(".banner-detail"));
+assertFalse(Fx.call(() -> window.shows(".claims-page .icon-bad")));
             assertTrue(result.verdict().text().endsWith("Search for lemmas under Options."));
             assertTrue(text(window, ".claims-table").contains("broken by Bake, Clean"));
             var details = text(window, "#claim-details");
@@ -270,7 +273,7 @@ window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             assertFalse(Fx.call(() -> window.shows(".banner-good")));
             window.click("#claim-details .open-trace");
             window.screenshot("proof-blocking-state");
-            assertTrue(Fx.call(() -> window.shows(".banner-bad")));
+            assertTrue(Fx.call(() -> window.shows(".banner-caution")));
             assertEquals(
                     "Arbitrary state",
                     window.model().trace().stepRowsProperty().get().getFirst().title());

@@ -334,7 +334,7 @@ public record ProofDocument(
                                     + LivenessSection.sentenceOn(it.livenessAssumptions())
                                     + ProofCaveats.of(proofReport).sentences());
             case ProofOutcome.NotInductive(var _, var instance, var _, var _) ->
-                    Sentence.bad(
+                    Sentence.caution(
                             "Not inductive: ",
                             "there is a counterexample to induction%s. The claims may still be"
                                             .formatted(boundsPhrase(instance))
