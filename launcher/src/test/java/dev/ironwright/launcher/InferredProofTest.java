@@ -231,6 +231,8 @@ class InferredProofTest {
         assertTrue(document.verdictSentence().toString().contains("cancelled"), document::toString);
         assertEquals(List.of(), document.proofReport().provedClaims());
         assertEquals(List.of(), document.inferredLemmas());
+        assertTrue(document.proofReport().findings().failures().getFirst().breaksClaim());
+        assertTrue(document.fullReport().toString().contains("may be unreachable"));
     }
 
     @Test

@@ -7,6 +7,9 @@ import dev.ironwright.workbench.claims.ReportLine.Style;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.Panes;
 
+import javafx.animation.Animation;
+import javafx.animation.KeyFrame;
+import javafx.animation.Timeline;
 import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -15,6 +18,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import javafx.util.Duration;
 
 import org.kordamp.ikonli.feather.Feather;
 
@@ -47,6 +51,17 @@ final class ProofReportView extends ScrollPane {
         setFocusTraversable(true);
         getStyleClass().addAll("why-scroll", "proof-report");
         model.inputsProperty().subscribe((_, _) -> update());
+        proof.openObligationProperty().subscribe((_, _) -> update());
+        var clock = new Timeline(new KeyFrame(Duration.seconds(1), _ -> proof.tick()));
+        clock.setCycleCount(Animation.INDEFINITE);
+        proof.isBusy()
+                .subscribe(isBusy -> {
+                    if (isBusy) {
+                        clock.play();
+                    } else {
+                        clock.stop();
+                    }
+                });
         proof.resultProperty()
                 .subscribe(result -> {
                     expandedSuggestions.clear();
@@ -62,6 +77,12 @@ final class ProofReportView extends ScrollPane {
     private void update() {
         Panes.keepFocusWithin(this);
         content.getChildren().clear();
+        var openObligation = proof.openObligationProperty().get();
+        if (!openObligation.isEmpty()) {
+            addLine(Style.HEADING, "First open obligation, for which lemmas are being searched");
+            content.getChildren().addAll(commands.viewsOf(openObligation, List.of()));
+            return;
+        }
         proof.resultProperty()
                 .get()
                 .ifPresentOrElse(this::showResult, () -> addLine(Style.QUIET, INTRODUCTION));
@@ -96,9 +117,13 @@ final class ProofReportView extends ScrollPane {
         }
         var lines = result.success().map(ProofResult.Success::basis).orElse(result.lines());
         // The details of a failed claim have the link to all traces of a current result.
-boolean isLinked = isCurrent && result.claims().values().stream().flatMap(it -> proof.render(it.lines()).stream()).anyMatch(it -> it.trace().isPresent());
-var rendered = Values.map(proof.render(lines), it -> isLinked ? it.withoutTrace() : it);
-content.getChildren().addAll(commands.viewsOf(rendered, List.of()));
+        boolean isLinked =
+                isCurrent
+                        && result.claims().values().stream()
+                                .flatMap(it -> proof.render(it.lines()).stream())
+                                .anyMatch(it -> it.trace().isPresent());
+        var rendered = Values.map(proof.render(lines), it -> isLinked ? it.withoutTrace() : it);
+        content.getChildren().addAll(commands.viewsOf(rendered, List.of()));
         if (!result.commandLine().isEmpty()) {
             addLine(Style.HEADING, "Equivalent command");
             addLine(Style.CODE, result.commandLine());
@@ -176,7 +201,8 @@ content.getChildren().addAll(commands.viewsOf(rendered, List.of()));
         HBox.setHgrow(statement, Priority.ALWAYS);
         statement.setAlignment(Pos.CENTER_LEFT);
         var details = new VBox(6);
-        details.getChildren().setAll(commands.viewsOf(proof.render(suggestion.details()), List.of()));
+        details.getChildren()
+                .setAll(commands.viewsOf(proof.render(suggestion.details()), List.of()));
         Panes.setShown(details, expandedSuggestions.contains(suggestion));
         var detailsLink =
                 Buttons.linkButton(
@@ -213,7 +239,6 @@ content.getChildren().addAll(commands.viewsOf(rendered, List.of()));
     }
 
     private void addLine(Style style, String text) {
-        content.getChildren()
-                .add(commands.viewOf(ReportLine.of(style, text)));
+        content.getChildren().add(commands.viewOf(ReportLine.of(style, text)));
     }
 }

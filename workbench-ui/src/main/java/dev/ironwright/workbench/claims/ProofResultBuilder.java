@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.claims;
 
-import dev.ironwright.invariants.report.Sentence;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Multimaps;
 
@@ -20,6 +19,7 @@ import dev.ironwright.invariants.internal.prove.ProvedSection;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
+import dev.ironwright.invariants.report.Sentence;
 import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.document.DocumentBlock.Text;
@@ -210,14 +210,18 @@ final class ProofResultBuilder {
                 .forEach((claimName, failures) -> {
                     var lines =
                             failures.stream()
-                                    .flatMap(it -> renderer.linesOf(open.reportOf(it)).stream())
+                                    .flatMap(it ->
+                                            renderer
+                                                    .linesOf(
+                                                            OpenClaims.reportOf(it, open.sources()))
+                                                    .stream())
                                     .toList();
                     claimName.ifPresentOrElse(
                             name ->
                                     claims.put(
                                             name,
-                                            ClaimOutcome.open(OpenClaims.summaryOf(failures),
-                                                    lines)),
+                                            ClaimOutcome.open(
+                                                    OpenClaims.summaryOf(failures), lines)),
                             () -> reportLines.addAll(lines));
                 });
         open.findings()
@@ -225,7 +229,8 @@ final class ProofResultBuilder {
                 .forEach(it ->
                         claims.put(
                                 it.claim(),
-                                ClaimOutcome.open("progress not proved",
+                                ClaimOutcome.open(
+                                        "progress not proved",
                                         renderer.linesOf(open.reportOf(it)))));
     }
 
@@ -288,9 +293,12 @@ final class ProofResultBuilder {
             return new ClaimOutcome(Severity.BAD, "false initially", lines);
         }
         if (!broken.isEmpty()) {
-            var summary = "broken by " + String.join(", ", Values.map(broken, Consecution::actionName));
-return document.inductionReport().violatedClaimNames().contains(name) ? new ClaimOutcome(Severity.BAD, summary, lines) : ClaimOutcome.open(summary, lines);
-}
+            var summary =
+                    "broken by " + String.join(", ", Values.map(broken, Consecution::actionName));
+            return document.inductionReport().violatedClaimNames().contains(name)
+                    ? new ClaimOutcome(Severity.BAD, summary, lines)
+                    : ClaimOutcome.open(summary, lines);
+        }
         if (!unknown.isEmpty() || initially.severity() == Severity.CAUTION) {
             return new ClaimOutcome(Severity.CAUTION, "undecided", lines);
         }
@@ -334,8 +342,7 @@ return document.inductionReport().violatedClaimNames().contains(name) ? new Clai
                     .forEach(it -> claims.put(it, new ClaimOutcome(severity, text, List.of())));
         }
         result.brokenClaimNames()
-                .forEach(it ->
-                        claims.put(it, ClaimOutcome.open("not inductive", List.of())));
+                .forEach(it -> claims.put(it, ClaimOutcome.open("not inductive", List.of())));
         for (var failure : failures.reversed()) {
             var subject = task.subject().atBoundsOf(failure.instance());
             failure.violation()
@@ -381,9 +388,10 @@ return document.inductionReport().violatedClaimNames().contains(name) ? new Clai
     private ProofTask.Output build(
             ReportDocument summary, UnaryOperator<ClaimEvidence> addEvidence) {
         var verdict = summary.conclusion().getFirst();
-if (ProofResult.isNotInductive(verdict) && claims.values().stream().noneMatch(it -> it.severity() == Severity.BAD)) {
-verdict = Sentence.caution(verdict.openingWords(), verdict.text());
-}
+        if (ProofResult.isNotInductive(verdict)
+                && claims.values().stream().noneMatch(it -> it.severity() == Severity.BAD)) {
+            verdict = Sentence.caution(verdict.openingWords(), verdict.text());
+        }
         var result =
                 new ProofResult(
                         task.method(),

@@ -4,9 +4,11 @@ import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.induct.InductionCheck;
 import dev.ironwright.invariants.internal.induct.InferenceCheck;
 import dev.ironwright.invariants.internal.prove.LemmaPolicy;
+import dev.ironwright.invariants.internal.prove.OpenClaims;
 import dev.ironwright.invariants.internal.prove.ProofAttempt;
 import dev.ironwright.invariants.internal.prove.ProofDocument;
 import dev.ironwright.invariants.internal.status.ClaimEvidence;
+import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.ClaimKind;
@@ -38,11 +40,27 @@ public record ProofTask(
             ProofResult result, List<ReportLine> lines, UnaryOperator<ClaimEvidence> addEvidence) {}
 
     /// Blocks until the result is known.
-    public Output run(Control control, Consumer<String> progress) {
-        return ControlWording.during(() -> runMethod(control, progress));
+    ///
+    /// @param onSearch receives the report of the obligation that starts a search for lemmas
+    public Output run(
+            Control control, Consumer<String> progress, Consumer<List<ReportLine>> onSearch) {
+        Consumer<ProofFindings.Failure> onOpen = it -> onSearch.accept(linesOf(it));
+        return ControlWording.during(() -> runMethod(control, progress, onOpen));
     }
 
-    private Output runMethod(Control control, Consumer<String> progress) {
+    private List<ReportLine> linesOf(ProofFindings.Failure failure) {
+        var renderer = new ProofLineRenderer(subject);
+        var _ = renderer.linesOf(OpenClaims.reportOf(failure, subject.loadedModel().sources()));
+        return Values.map(
+                renderer.allLines(),
+                it ->
+                        it.style() == ReportLine.Style.BAD
+                                ? it.withStyle(ReportLine.Style.CAUTION)
+                                : it);
+    }
+
+    private Output runMethod(
+            Control control, Consumer<String> progress, Consumer<ProofFindings.Failure> onOpen) {
         var builder = new ProofResultBuilder(this);
         var names = request.propertyNames();
         var plan =
@@ -62,17 +80,19 @@ public record ProofTask(
                             new InferenceCheck(
                                             subject.loadedModel(), subject.instance(), names, plan)
                                     .run(control, progress));
-            case PROVE -> builder.ofProofs(prove(control, progress));
-            case INFER_AND_PROVE -> builder.ofProofs(inferAndProve(control, progress));
+            case PROVE -> builder.ofProofs(prove(control, progress, onOpen));
+            case INFER_AND_PROVE -> builder.ofProofs(inferAndProve(control, progress, onOpen));
         };
     }
 
     /// A liveness claim that is false or unsupported may end a proof before the safety claims are
     /// attempted. They then get a proof of their own.
-    private List<ProofDocument> prove(Control control, Consumer<String> progress) {
+    private List<ProofDocument> prove(
+            Control control, Consumer<String> progress, Consumer<ProofFindings.Failure> onOpen) {
         var model = subject.loadedModel();
         var policy = LemmaPolicy.searchingIf(searchesLemmas);
-        var whole = new ProofAttempt(model, request).runAndReport(policy, control, progress);
+        var whole =
+                new ProofAttempt(model, request).runAndReport(policy, control, progress, onOpen);
         var report = whole.proofReport();
         boolean mayConcernOnlyLiveness =
                 report.outcome() instanceof ProofOutcome.Unsupported
@@ -85,15 +105,16 @@ public record ProofTask(
             return List.of(whole);
         }
         var safety = new ProofAttempt(model, requestAfter(whole).withProperties(safetyNames()));
-        return List.of(safety.runAndReport(policy, control, progress), whole);
+        return List.of(safety.runAndReport(policy, control, progress, onOpen), whole);
     }
 
     /// Lemmas are inferred for the safety claims, and then also serve the liveness claims.
-    private List<ProofDocument> inferAndProve(Control control, Consumer<String> progress) {
+    private List<ProofDocument> inferAndProve(
+            Control control, Consumer<String> progress, Consumer<ProofFindings.Failure> onOpen) {
         assert !safetyNames().isEmpty();
         var safety =
                 new ProofAttempt(subject.loadedModel(), request.withProperties(safetyNames()))
-                        .runAndReport(LemmaPolicy.INFER, control, progress);
+                        .runAndReport(LemmaPolicy.INFER, control, progress, onOpen);
         if (!hasLiveness() || !safety.proofReport().isProved()) {
             return List.of(safety);
         }

@@ -1,5 +1,7 @@
 package dev.ironwright.workbench.claims;
 
+import com.google.common.base.Stopwatch;
+
 import dev.ironwright.invariants.induction.domain.InductionException;
 import dev.ironwright.invariants.prover.ProofRequest;
 import dev.ironwright.invariants.report.document.ReportDocument;
@@ -44,6 +46,10 @@ public final class ProofViewModel {
     private final ReadOnlyStringWrapper error = new ReadOnlyStringWrapper("");
     private final BooleanBinding isBusy =
             Bindings.createBooleanBinding(() -> runningTask.get().isPresent(), runningTask);
+    private final ReadOnlyObjectWrapper<List<ReportLine>> openObligation =
+            new ReadOnlyObjectWrapper<>(List.of());
+    private final Stopwatch clock = Stopwatch.createUnstarted();
+    private String activity = "";
     private List<ReportLine> linesWithTraces = List.of();
 
     /// The latest result for all bounds, which a later bounded check does not replace in exports.
@@ -64,6 +70,7 @@ public final class ProofViewModel {
         this.inputs = inputs;
         this.resultListener = resultListener;
         job = new BackgroundJob<>(threads);
+        runningTask.subscribe((_, _) -> openObligation.set(List.of()));
     }
 
     public ProofOptions options() {
@@ -77,6 +84,21 @@ public final class ProofViewModel {
 
     ReadOnlyStringProperty progressProperty() {
         return progress.getReadOnlyProperty();
+    }
+
+    /// The report of the obligation for which the running proof seeks lemmas, or an empty list.
+    public ReadOnlyObjectProperty<List<ReportLine>> openObligationProperty() {
+        return openObligation.getReadOnlyProperty();
+    }
+
+    /// Updates the elapsed time in the progress line.
+    void tick() {
+        progress.set(clock.elapsed().toSeconds() + " s · " + activity);
+    }
+
+    private void showActivity(String text) {
+        activity = text;
+        tick();
     }
 
     /// Why the latest command could not run, or an empty string.
@@ -155,9 +177,25 @@ public final class ProofViewModel {
         boolean searches = options.searchesLemmasProperty().get();
         var task = new ProofTask(method, subject, request, searches, usedInputs);
         error.set("");
-        progress.set("preparing");
+        clock.reset().start();
+        showActivity("preparing");
         runningTask.set(Optional.of(task));
-        job.start(task::run, progress::set, output -> finish(task, output), this::fail);
+        job.<ProofTask.Output>start(
+                (control, onProgress) ->
+                        task.run(
+                                control,
+                                onProgress,
+                                lines -> job.post(control, () -> showOpenObligation(lines))),
+                this::showActivity,
+                output -> finish(task, output),
+                this::fail);
+    }
+
+    /// An abandoned prover may still report after its task has finished.
+    private void showOpenObligation(List<ReportLine> lines) {
+        if (isBusy.get()) {
+            openObligation.set(lines);
+        }
     }
 
     private void finish(ProofTask task, ProofTask.Output output) {

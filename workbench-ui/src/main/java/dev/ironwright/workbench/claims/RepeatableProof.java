@@ -69,7 +69,7 @@ public record RepeatableProof(
         var onNetwork = scope.network().map(request::withNetwork).orElse(request);
         var output =
                 new ProofTask(method, subject, onNetwork, true, ResultInputs.UNKNOWN)
-                        .run(control, progress);
+                        .run(control, progress, _ -> {});
         return known -> {
             var found = output.addEvidence().apply(known);
             var proofs = new HashMap<>(Maps.filterKeys(found.proofs(), provedNames::contains));

@@ -1,6 +1,5 @@
 package dev.ironwright.workbench.window;
 
-import dev.ironwright.workbench.claims.ClaimsBanner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import dev.ironwright.invariants.report.Severity;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.SourceFile;
 import dev.ironwright.protocols.loader.Span;
+import dev.ironwright.workbench.claims.ClaimsBanner;
 import dev.ironwright.workbench.claims.ProofMethod;
 import dev.ironwright.workbench.claims.ProofResult;
 import dev.ironwright.workbench.notices.NoticesViewModel;
@@ -135,10 +135,14 @@ class FailedProofWindowTest {
     }
 
     /// @param button a selector, or an item of the More menu
-static ProofResult run(OpenWindow window, String button) {
+    static ProofResult run(OpenWindow window, String button) {
         var earlier = Fx.call(window.model().claims().proof().resultProperty()::get);
         window.await(window.model().claimActions().canCheck(), it -> it);
-        if (button.startsWith("#")) { window.click(button); } else { ProofWindowTest.chooseMore(window, button); }
+        if (button.startsWith("#")) {
+            window.click(button);
+        } else {
+            ProofWindowTest.chooseMore(window, button);
+        }
         return ProofWindowTest.awaitResult(window, it -> !earlier.equals(Optional.of(it)));
     }
 
@@ -179,9 +183,9 @@ static ProofResult run(OpenWindow window, String button) {
             window.until("the check", () -> window.shows(".banner-good"));
             var result = run(window, "#prove-claims");
             window.screenshot("proof-suggestions");
-assertTrue(Fx.call(() -> window.shows(".banner-caution")));
-assertEquals(ClaimsBanner.NOT_A_VIOLATION, window.text(".banner-detail"));
-assertFalse(Fx.call(() -> window.shows(".claims-page .icon-bad")));
+            assertTrue(Fx.call(() -> window.shows(".banner-caution")));
+            assertEquals(ClaimsBanner.NOT_A_VIOLATION, window.text(".banner-detail"));
+            assertFalse(Fx.call(() -> window.shows(".claims-page .icon-bad")));
             assertTrue(result.verdict().text().endsWith("Search for lemmas under Options."));
             assertTrue(text(window, ".claims-table").contains("broken by Bake, Clean"));
             var details = text(window, "#claim-details");
@@ -189,12 +193,14 @@ assertFalse(Fx.call(() -> window.shows(".claims-page .icon-bad")));
                     details.contains("state to exclude") && details.contains("shut=false"),
                     details);
             assertEquals(2, result.suggestions().size());
-assertEquals(1, Fx.call(() -> window.all(".open-trace").size()));
-assertFalse(Fx.call(() -> window.shows("#banner-trace")));
-window.click(".open-trace");
-assertEquals(2, Fx.call(() -> window.model().trace().TRACES.get().size()));
-window.screenshot("proof-traces");
-window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
+            assertEquals(1, Fx.call(() -> window.all(".open-trace").size()));
+            assertFalse(Fx.call(() -> window.shows("#banner-trace")));
+            window.click(".open-trace");
+            assertEquals(
+                    2,
+                    Fx.call(() -> window.model().trace().availableTracesProperty().get().size()));
+            window.screenshot("proof-traces");
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
 
             window.click(".insert-lemma");
             window.until("the insertion", () -> window.shows(".inserted-lemma"));
@@ -250,6 +256,7 @@ window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             assertTrue(result.isProved());
             var verdict = result.verdict().text();
             assertTrue(verdict.contains("Liveness assumes Unlocked and Untimed."), verdict);
+            window.click("#banner-details");
             assertTrue(window.text(".banner-detail").contains("Rests: Unlocked and Untimed."));
             window.until("the outline", () -> window.shows("#claim-details"));
             window.screenshot("proof-outline");

@@ -13,6 +13,7 @@ import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.Value;
+import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,8 @@ final class FailureAnalysis {
 
     private final List<ProofFindings.Failure> failures = new CopyOnWriteArrayList<>();
     private final List<ModelSizes.SizedInstance> suspectSizes = new CopyOnWriteArrayList<>();
+
+    private volatile Optional<ProofFindings.Failure> provisional = Optional.empty();
 
     /// Returns a finder that prefers the bounds of the base instance.
     static ModelFinder modelFinderFor(TranslatedModel translated, BooleanSupplier shouldStop) {
@@ -71,6 +74,64 @@ final class FailureAnalysis {
         return List.copyOf(failures);
     }
 
+    List<ProofFindings.Failure> failuresFor(ProofOutcome outcome) {
+        boolean isStopped =
+                outcome instanceof ProofOutcome.Undecided it
+                        && it.cause() != ProofOutcome.Undecided.Cause.SOLVER;
+        return isStopped ? failuresOfStoppedRun() : failures();
+    }
+
+    Optional<OpenObligation> firstOpenObligation() {
+        return failuresOfStoppedRun().stream().map(ProofFindings.Failure::obligation).findFirst();
+    }
+
+    /// Includes the failure that started a search for lemmas, which a stopped run has not explained.
+    private List<ProofFindings.Failure> failuresOfStoppedRun() {
+        var known = failures();
+        return provisional
+                .filter(_ -> known.stream().allMatch(it -> it.counterexample().isEmpty()))
+                .map(first ->
+                        Values.prepend(
+                                first,
+                                Values.filter(
+                                        known, it -> !it.obligation().equals(first.obligation()))))
+                .orElse(known);
+    }
+
+    /// Records the failure that starts a search for lemmas. Only a short search looks for its
+    /// counterexample, because the lemmas will probably make that obsolete.
+    ProofFindings.Failure addProvisional(
+            Obligations.Failure failure,
+            Optional<ModelFinder> finder,
+            CounterexampleReader reader) {
+        var open = unexplained(failure);
+        provisional = Optional.of(open);
+        var obligation = failure.obligation();
+        var step =
+                obligation.actionName().filter(name -> !name.equals(EnvironmentSteps.STUTTERING));
+        if (finder.isPresent() && step.isPresent()) {
+            finder.get()
+                    .readSmallModel(
+                            Terms.and(failure.query()),
+                            solution ->
+                                    reader.sizeOf(solution)
+                                            .flatMap(size ->
+                                                    reader.replay(
+                                                            solution,
+                                                            size,
+                                                            step.get(),
+                                                            obligation.claimName())))
+                    .filter(SolverCounterexample::isConfirmed)
+                    .ifPresent(it ->
+                            provisional = Optional.of(open.withCounterexample(Optional.of(it))));
+        }
+        return provisional.orElseThrow();
+    }
+
+    void clearProvisional() {
+        provisional = Optional.empty();
+    }
+
     /// Returns the bounds of the solver's counterexamples.
     List<ModelSizes.SizedInstance> suspectSizes() {
         return List.copyOf(suspectSizes);
@@ -92,14 +153,17 @@ final class FailureAnalysis {
     }
 
     void add(Obligations.Failure failure) {
-        failures.add(
-                new ProofFindings.Failure(
-                        failure.obligation(),
-                        failure.answer(),
-                        Optional.empty(),
-                        failure.callsOpaqueCode(),
-                        Optional.empty(),
-                        failure.loops()));
+        failures.add(unexplained(failure));
+    }
+
+    private static ProofFindings.Failure unexplained(Obligations.Failure failure) {
+        return new ProofFindings.Failure(
+                failure.obligation(),
+                failure.answer(),
+                Optional.empty(),
+                failure.callsOpaqueCode(),
+                Optional.empty(),
+                failure.loops());
     }
 
     /// Adds a failure with a counterexample that the compiled model confirms, or else with the first.

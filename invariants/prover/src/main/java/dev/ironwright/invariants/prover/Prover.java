@@ -64,12 +64,24 @@ public final class Prover {
             LemmaCompiler compiler,
             Control control,
             Consumer<String> progressListener) {
+        return proveWithSearch(loadedModel, request, compiler, control, progressListener, _ -> {});
+    }
+
+    /// Also passes on the open obligation that starts the search, possibly on another thread.
+    @CheckReturnValue
+    public static LemmaProof proveWithSearch(
+            Loaded loadedModel,
+            ProofRequest request,
+            LemmaCompiler compiler,
+            Control control,
+            Consumer<String> progressListener,
+            Consumer<ProofFindings.Failure> onSearch) {
         var budget = budgetOf(request, control);
         var lemmas = new LemmaProofRun(loadedModel, request, compiler, budget, progressListener);
         ProofMode mode =
                 request.strategy().assumesLemmas()
                         ? new ProofMode.Plain()
-                        : new ProofMode.Searching(lemmas);
+                        : new ProofMode.Searching(lemmas, onSearch);
         return lemmas.result(
                 execute(
                         new ProofRun(loadedModel, request, budget, progressListener, mode),

@@ -72,7 +72,7 @@ record SafetyRun(
 
     /// Returns a step that breaks a claim although all guesses hold, if the model evidently has no
     /// lemmas. That spares it the proofs of its guesses and the costly tactics.
-    Optional<OpenObligation> evidentFailure(Obligations obligations, ModelFinder finder) {
+    Optional<Obligations.Failure> evidentFailure(Obligations obligations, ModelFinder finder) {
         var claims = search.claims();
         if (claims.size() > MAX_CLAIMS_WITHOUT_LEMMAS
                 || !translated.plans().plansByClaim().isEmpty()
@@ -86,7 +86,6 @@ record SafetyRun(
                 .filter(it -> translated.selection().requiredClaims().contains(it.type()))
                 .flatMap(it -> obligations.inductionFailures(it, attempts))
                 .filter(it -> finder.findsQuickly(it.query()))
-                .map(Obligations.Failure::obligation)
                 .findFirst();
     }
 
@@ -105,19 +104,13 @@ record SafetyRun(
     boolean solve(
             Obligations obligations,
             Optional<ModelFinder> finder,
-            Predicate<OpenObligation> takesOver) {
+            Predicate<Obligations.Failure> takesOver) {
         Predicate<Obligations.Failure> onFailure =
                 failure -> {
-                    if (analysis.failures().isEmpty() && takesOver.test(failure.obligation())) {
+                    if (analysis.failures().isEmpty() && takesOver.test(failure)) {
                         return false;
                     }
-                    var reader =
-                            new CounterexampleReader(
-                                    translated.model(),
-                                    translated.sizes(),
-                                    obligations.state(),
-                                    search.claims(),
-                                    failure.premises());
+                    var reader = readerOf(failure, obligations);
                     finder.ifPresentOrElse(
                             it ->
                                     analysis.addExplained(
@@ -129,6 +122,15 @@ record SafetyRun(
         return assumesLemmas()
                 ? search.runAssumingLemmas(hasLiveness, onFailure)
                 : search.run(onFailure);
+    }
+
+    CounterexampleReader readerOf(Obligations.Failure failure, Obligations obligations) {
+        return new CounterexampleReader(
+                translated.model(),
+                translated.sizes(),
+                obligations.state(),
+                search.claims(),
+                failure.premises());
     }
 
     /// Returns the outcome for the open obligations.

@@ -1,5 +1,7 @@
 package dev.ironwright.launcher.cli.analysis;
 
+import com.google.common.base.Stopwatch;
+
 import dev.ironwright.explorer.Control;
 import dev.ironwright.invariants.internal.prove.ExpectedProofVerdict;
 import dev.ironwright.invariants.internal.prove.LemmaPolicy;
@@ -38,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /// The `prove` command, which proves claims for all values of a model's bounds.
@@ -176,9 +179,25 @@ public final class ProveCommand implements Command {
             return TerminalRunner.run(
                     console,
                     control,
-                    progressLine ->
-                            attempt.runAndReport(
-                                    policy, control, text -> progressLine.print(() -> text)));
+                    progressLine -> {
+                        var clock = Stopwatch.createStarted();
+                        var open = new AtomicReference<>("");
+                        return attempt.runAndReport(
+                                policy,
+                                control,
+                                text ->
+                                        progressLine.print(() ->
+                                                "%d s · %s%s"
+                                                        .formatted(
+                                                                clock.elapsed().toSeconds(),
+                                                                open.get(),
+                                                                text)),
+                                failure ->
+                                        open.set(
+                                                "open: "
+                                                        + failure.obligation().description()
+                                                        + " · "));
+                    });
         } catch (MistakeException e) {
             throw CommandFailure.invalidModel(e, attempt.loadedModel().sources());
         }

@@ -27,7 +27,7 @@ public record OpenClaims(ProofFindings findings, Sources sources) {
     }
 
     /// Reports an open obligation with its counterexample, or else with the solver's result.
-    public ReportDocument reportOf(ProofFindings.Failure failure) {
+    public static ReportDocument reportOf(ProofFindings.Failure failure, Sources sources) {
         var out = new DocumentBuilder();
         var section = new OpenObligationsSection(List.of(failure), sources, out);
         if (failure.counterexample().isPresent()) {

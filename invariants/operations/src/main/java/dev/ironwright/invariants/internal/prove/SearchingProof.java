@@ -6,6 +6,7 @@ import dev.ironwright.invariants.induction.inference.InferenceOutcome.InferredLe
 import dev.ironwright.invariants.internal.induct.LemmaInserter;
 import dev.ironwright.invariants.prover.LemmaCompiler;
 import dev.ironwright.invariants.prover.LemmaProof;
+import dev.ironwright.invariants.prover.ProofFindings;
 import dev.ironwright.invariants.prover.ProofOutcome;
 import dev.ironwright.invariants.prover.ProofReport;
 import dev.ironwright.invariants.prover.ProofRequest;
@@ -18,7 +19,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Runs a proof that may search for lemmas, and compiles them into copies of the model.
-record SearchingProof(Loaded model) implements LemmaCompiler {
+record SearchingProof(Loaded model, Consumer<ProofFindings.Failure> onSearch)
+        implements LemmaCompiler {
     private static final LemmaProof.Search NOT_NEEDED =
             new LemmaProof.Search(List.of(), 0, Optional.empty(), Optional.empty());
 
@@ -38,7 +40,7 @@ record SearchingProof(Loaded model) implements LemmaCompiler {
 
     ProofDocument withDeclaredLemmas(
             ProofRequest request, Control control, Consumer<String> progress) {
-        var proof = Prover.proveWithSearch(model, request, this, control, progress);
+        var proof = Prover.proveWithSearch(model, request, this, control, progress, onSearch);
         var inference = proof.search().map(it -> new ProofInference(it, LemmaPolicy.SEARCH, false));
         boolean hasObstacle = inference.flatMap(ProofInference::obstacle).isPresent();
         return new ProofDocument(
@@ -62,9 +64,10 @@ record SearchingProof(Loaded model) implements LemmaCompiler {
                 Prover.proveWithSearch(
                         subject,
                         request.withStrategy(strategy),
-                        new SearchingProof(subject),
+                        new SearchingProof(subject, onSearch),
                         control,
-                        progress);
+                        progress,
+                        onSearch);
         var inference =
                 new ProofInference(
                         proof.search().orElse(NOT_NEEDED), LemmaPolicy.INFER, stripped.isPresent());
