@@ -174,14 +174,15 @@ public final class Provenance {
                 && it.host().toString().equals(host);
     }
 
-    /// Returns true if a statement stored the value, and did not take it from the same field.
     private boolean isAssigned(ValueLocation location) {
-        var source = flowOf(location.stateIndex()).sources().get(location.path());
-        return source != null
+        var source =
+                flowOf(location.stateIndex())
+                        .sources()
+                        .getOrDefault(location.path(), ValueSource.UNKNOWN);
+        // A record is created again whenever one of its fields changes.
+        return !source.isKept()
                 && !source.statements().isEmpty()
-                && source.origins().stream()
-                        .map(ValueLocation::path)
-                        .noneMatch(it -> it.owner().equals(location.path().owner()));
+                && !(valueAt(location).orElse(null) instanceof Record);
     }
 
     /// Like [#writerOf], but ignores assignments that change nothing. Runs no model code.
@@ -227,7 +228,7 @@ public final class Provenance {
         var origins = changedParts.stream().flatMap(it -> it.origins().stream()).distinct();
         return changedParts.isEmpty()
                 ? source
-                : new ValueSource(changedParts.getFirst().statements(), origins.toList());
+                : new ValueSource(changedParts.getFirst().statements(), origins.toList(), false);
     }
 
     /// Returns the values that decided the step that leads to a state, with its packets.

@@ -26,6 +26,9 @@ final class Flow {
     /// The statement that created the object or stored the value, and the calls that led to it.
     List<SourceLine> statements = List.of();
 
+    /// Whether an input was assigned to a local variable, as when the code chooses among several.
+    boolean isChosen;
+
     /// The field in which the value was stored, or the empty string.
     String storedIn = "";
 
@@ -70,6 +73,7 @@ final class Flow {
         copy.fields = fields;
         copy.statements = statements;
         copy.storedIn = storedIn;
+        copy.isChosen = isChosen;
         return copy;
     }
 }

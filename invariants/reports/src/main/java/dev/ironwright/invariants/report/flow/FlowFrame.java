@@ -102,6 +102,10 @@ public final class FlowFrame {
     public void store(int variable, int slots) {
         var flow = pop(slots).getFirst();
         variables[variable] = flow.data.isEmpty() ? flow.decidedBy(lastDecision) : flow;
+        if (flow.isInput) {
+            variables[variable] = flow.decidedBy(Flow.EMPTY);
+            variables[variable].isChosen = true;
+        }
     }
 
     public void increment(int variable) {

@@ -31,6 +31,7 @@ public final class FlowInputs {
 
     private final int stateIndex;
     private final List<Input> inputs = new ArrayList<>();
+    private final BitSet located = new BitSet();
     private final IdentityHashMap<Object, List<Integer>> indicesByValue = new IdentityHashMap<>();
     private final Map<Object, ValueLocation> variables = new HashMap<>();
     private final Set<Object> sentPackets = new HashSet<>();
@@ -69,6 +70,7 @@ public final class FlowInputs {
         int index = inputs.size();
         var parts = new HashMap<String, Integer>();
         inputs.add(new Input(parent, location, parts));
+        located.set(index, location != null);
         indicesByValue.computeIfAbsent(value, _ -> new ArrayList<>()).add(index);
         switch (value) {
             case Optional<?> optional -> optional.ifPresent(it -> add(it, index, location));
@@ -145,6 +147,10 @@ public final class FlowInputs {
 
     private IntStream withAncestors(int index) {
         return IntStream.iterate(index, it -> it != NO_PARENT, it -> inputs.get(it).parent);
+    }
+
+    boolean hasLocation(BitSet indices) {
+        return indices.intersects(located);
     }
 
     List<ValueLocation> locationsOf(BitSet indices) {

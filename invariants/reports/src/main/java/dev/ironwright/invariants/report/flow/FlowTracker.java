@@ -72,7 +72,7 @@ public final class FlowTracker {
     }
 
     void compared(BitSet operands) {
-        if (!inputs.locationsOf(operands).isEmpty()) {
+        if (inputs.hasLocation(operands)) {
             lastComparison = operands;
         }
     }
@@ -154,7 +154,12 @@ public final class FlowTracker {
             List<SourceLine> outerStatements,
             Map<ValuePath, ValueSource> sources) {
         var statements = flow.statements.isEmpty() ? outerStatements : flow.statements;
-        sources.put(path, new ValueSource(statements, inputs.locationsOf(flow.data)));
+        var origins = inputs.locationsOf(flow.data);
+        boolean isKept =
+                flow.isInput
+                        && !flow.isChosen
+                        && origins.stream().anyMatch(it -> it.path().equals(path));
+        sources.put(path, new ValueSource(statements, origins, isKept));
         var content =
                 value instanceof Optional<?> it && it.isPresent() ? identify(it.get(), flow) : flow;
         ValuePath.partsOf(value)

@@ -6,6 +6,8 @@ import java.util.List;
 ///
 /// @param statements the statement that stored the value, followed by the calls that led to it
 /// @param origins the values from which it was copied or computed; none for a constant
-public record ValueSource(List<SourceLine> statements, List<ValueLocation> origins) {
-    public static final ValueSource UNKNOWN = new ValueSource(List.of(), List.of());
+/// @param isKept whether the value was merely copied from the same field of the previous state
+public record ValueSource(
+        List<SourceLine> statements, List<ValueLocation> origins, boolean isKept) {
+    public static final ValueSource UNKNOWN = new ValueSource(List.of(), List.of(), true);
 }

@@ -77,7 +77,8 @@ class ProvenanceTest {
                   if (!self.log.isEmpty()) return skip("has an entry");
                   var log = new ArrayList<Entry>();
                   log.add(in.message().entry);
-                  return to(new Node(4, self.term, List.copyOf(log), self.marks, in.message().entry.term));
+                  var marks = self.term > 0 ? self.marks : Map.of("c", 0);
+                  return to(new Node(4, self.term, List.copyOf(log), marks, in.message().entry.term));
                 }
               }
               record Publish() implements HostSharedAction<Node, Board> {
@@ -164,6 +165,7 @@ class ProvenanceTest {
     @Test
     void assignmentOfAnEqualValueCountsButCopyingAFieldDoesNot() {
         assertEquals(4, writerOf("node1", ".copy").stateIndex());
+        assertEquals(4, writerOf("node1", ".marks").stateIndex());
         assertEquals(0, writerOf("node1", ".term").stateIndex());
     }
 
@@ -187,7 +189,9 @@ class ProvenanceTest {
         assertTrue(
                 describe(provenance.conditionsOf(3).all())
                         .containsAll(List.of("node0.phase@2", "node0.term@2")));
-        assertEquals(List.of("node1.log@0", "Note@3"), describe(provenance.conditionsOf(4).all()));
+        assertEquals(
+                List.of("node1.term@0", "node1.log@0", "Note@3"),
+                describe(provenance.conditionsOf(4).all()));
     }
 
     @Test
