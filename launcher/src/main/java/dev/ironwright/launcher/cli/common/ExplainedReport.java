@@ -19,6 +19,8 @@ import dev.ironwright.protocols.model.Instance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Prints a report. Below each counterexample, it adds an overview and explains the violated claim.
 public record ExplainedReport(Console console, Loaded model) {
@@ -36,6 +38,15 @@ public record ExplainedReport(Console console, Loaded model) {
                 console.print(new ReportDocument(pending, List.of(), List.of()));
                 console.out().flush();
                 pending.clear();
+                // The overview runs the model while the explanation is compiled.
+                Supplier<Optional<Explanation>> explain =
+                        () ->
+                                needsExplanation(trace)
+                                        ? explainer.explainClaim(
+                                                instance, trace.trace(), claimName(trace))
+                                        : Optional.empty();
+                var explanation =
+                        CompletableFuture.supplyAsync(explain, Thread.ofPlatform().daemon()::start);
                 var subject =
                         new TraceOverview.Subject(
                                 instance,
@@ -46,12 +57,8 @@ public record ExplainedReport(Console console, Loaded model) {
                 console.print(
                         new OverviewText(console.outStyle())
                                 .formatLines(subject, Optional.empty()));
-                if (needsExplanation(trace)) {
-                    console.out().flush();
-                    explainer
-                            .explainClaim(instance, trace.trace(), claimName(trace))
-                            .ifPresent(it -> printExplanation(claimName(trace), it));
-                }
+                console.out().flush();
+                explanation.join().ifPresent(it -> printExplanation(claimName(trace), it));
             }
             if (block instanceof DocumentBlock.FullTrace(_, var instance, var trace)) {
                 pending.addAll(rejectedStep(instance, trace.withinBounds()));
