@@ -151,7 +151,7 @@ class FrontEndAgreementTest {
         var request = new ProofOptions().requestFor(method, instance.model());
         var output =
                 new ProofTask(method, subject, request, false, new ResultInputs("", Set.of()))
-                        .run(new Control(), _ -> {});
+                        .run(new Control(), _ -> {}, _ -> {});
         var verdict = ReportLine.of(ReportLine.Style.TEXT, output.result().verdict().toString());
         assertAgrees(
                 Values.prepend(verdict, output.lines()),

@@ -86,7 +86,9 @@ class SaveAsTest {
                         "--save-as",
                         folder.resolve("direct." + extension).toString());
         assertEquals(0, run.exit(), run.err());
-        assertTrue(run.out().contains("! Partition: A = {host0}, B = {host1}"), run.out());
+        assertTrue(
+                run.out().contains("! Partition: host0 and host1 cannot reach each other"),
+                run.out());
         for (var fileName : List.of("direct.", "indirect.")) {
             var diagram = Files.readString(folder.resolve(fileName + extension));
             for (var text :

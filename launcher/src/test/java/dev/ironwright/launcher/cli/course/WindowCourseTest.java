@@ -109,6 +109,7 @@ class WindowCourseTest {
         var results =
                 COURSE.grade(
                         COURSE.readLab(workingCopy),
+                        1,
                         cancellation,
                         partialResults -> {
                             progressReports.add(partialResults);
@@ -127,7 +128,8 @@ class WindowCourseTest {
             throws IOException {
         var workingCopy = folder.resolve("copy");
         COURSE.createWorkingCopy(lesson(labName), workingCopy);
-        var results = COURSE.grade(COURSE.readLab(workingCopy), new CompletableFuture<>(), _ -> {});
+        var results =
+                COURSE.grade(COURSE.readLab(workingCopy), 1, new CompletableFuture<>(), _ -> {});
         assertEquals(Optional.empty(), results.getLast().counterexample(), "the hidden level");
         var counterexamples = results.stream().flatMap(it -> it.counterexample().stream()).toList();
         assertFalse(counterexamples.isEmpty());
