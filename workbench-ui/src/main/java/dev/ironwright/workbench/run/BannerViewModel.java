@@ -113,7 +113,12 @@ public final class BannerViewModel {
                 .map(prefixTrace ->
                         new Banner(
                                 resultBanner.severity(),
-                                resultBanner.headline(),
+                                // A warning takes the line of the summary.
+                                resultBanner.headline()
+                                        + (resultBanner.warnings().isEmpty()
+                                                ? ""
+                                                : " Searched from state %,d."
+                                                        .formatted(prefixTrace.length())),
                                 "Searched from state %,d, ignoring manual stops, isolations, partitions and drops. %s"
                                         .formatted(prefixTrace.length(), resultBanner.detailText())
                                         .strip(),
