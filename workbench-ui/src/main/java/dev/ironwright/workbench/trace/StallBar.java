@@ -2,7 +2,6 @@ package dev.ironwright.workbench.trace;
 
 import atlantafx.base.theme.Styles;
 
-import dev.ironwright.invariants.report.StallMarks;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.document.StallWriter;
 import dev.ironwright.invariants.report.overview.LoopFocus;
@@ -22,7 +21,7 @@ public final class StallBar extends HBox {
     private final TraceViewModel viewModel;
     private final FlowPane marksPane = new FlowPane(6, 0);
 
-    /// Creates a bar that is visible while the trace shows a stall.
+    /// Creates a bar that is visible while the trace shows a stall or another lasso.
     ///
     /// @param exploreSelection opens the selected state on the Explore page
     public StallBar(TraceViewModel viewModel, Runnable exploreSelection) {
@@ -50,13 +49,15 @@ public final class StallBar extends HBox {
         viewModel
                 .displayedTraceProperty()
                 .subscribe(trace -> {
-                    var marks = trace.flatMap(DisplayedTrace::stall);
-                    Panes.setShown(this, marks.isPresent());
-                    marks.ifPresent(it -> showMarks(trace.orElseThrow(), it));
+                    var shown =
+                            trace.filter(it ->
+                                    it.stall().isPresent() || it.loopStartIndex().isPresent());
+                    Panes.setShown(this, shown.isPresent());
+                    shown.ifPresent(this::showMarks);
                 });
     }
 
-    private void showMarks(DisplayedTrace trace, StallMarks marks) {
+    private void showMarks(DisplayedTrace trace) {
         var nodes = marksPane.getChildren();
         nodes.clear();
         int focus = trace.openingStateIndex();
@@ -76,6 +77,16 @@ public final class StallBar extends HBox {
                                     .map(it -> it.isEmpty() ? "" : "Reason: " + it + "."));
             nodes.addAll(phrase("A packet is ignored at", trace, focus), condition);
         }
+        if (trace.stall().isEmpty()) {
+            int loopStart = trace.loopStartIndex().orElseThrow();
+            var opening =
+                    loopStart == trace.trace().length() - 1
+                            ? "The behaviour stays forever in"
+                            : "The loop starts at";
+            nodes.add(phrase(opening, trace, loopStart));
+            return;
+        }
+        var marks = trace.stall().get();
         if (!marks.lastingFaults().contains(marks.start())) {
             nodes.add(phrase("No fair run recovered from", trace, marks.start()));
         }

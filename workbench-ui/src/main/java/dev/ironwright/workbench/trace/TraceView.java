@@ -43,7 +43,6 @@ import org.kordamp.ikonli.feather.Feather;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalInt;
 
 /// The Trace page: states, diagrams, and the code of the selected step and of the claim.
 /// The arrow keys step through the trace from anywhere on the page.
@@ -346,9 +345,8 @@ public final class TraceView extends StackPane {
                                 tabs.removeAll(List.of(networkTab, atomicStepsTab));
                             }
                             showTabs(detailTabs, tabs);
-                            // If nothing runs any more, only the disabled actions explain that.
-                            if (trace.loopStartIndex()
-                                    .equals(OptionalInt.of(trace.trace().length() - 1))) {
+                            // If no host changes any more, only the disabled actions explain that.
+                            if (trace.staysUnchanged()) {
                                 detailTabs.getSelectionModel().select(disabledActionsTab);
                             }
                         }));

@@ -122,6 +122,8 @@ class ExplanationWindowTest {
             assertTrue(text.contains("Always enabled, but never taken: Quit of bulb0."), text);
             assertTrue(
                     text.contains("Repeatedly enabled, but never taken: Finish of bulb0."), text);
+            assertTrue(Fx.call(() -> window.shows("#explore-stall")));
+            window.press(KeyCode.END);
             awaitCode(window, "#claim-code", "record Ends");
             window.screenshot("explained-lasso");
         }

@@ -33,8 +33,10 @@ class OverviewWindowTest {
                     "! log [c] → []",
                     Fx.call(() -> ((Text) window.node(".overview-loss")).getText().strip()));
 
-            assertTrue(
-                    Fx.call(() -> Nodes.containsText(window.node("#overview-step-19"), "read by")));
+            var link =
+                    Fx.call(() ->
+                            ((Text) window.node("#overview-step-12 .overview-link")).getText());
+            assertTrue(link.startsWith("* replica2.lastNormal = 1 (line "), link);
 
             window.click("#overview-step-12");
             assertEquals(

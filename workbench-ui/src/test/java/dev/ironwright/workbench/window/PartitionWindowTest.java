@@ -68,7 +68,8 @@ class PartitionWindowTest {
             assertFalse(diagram.contains("MaybeSendHeartbeat"));
             assertInOrder(
                     diagram,
-                    "Partition: A = {replica1, replica2}, B = {replica0, client0}",
+                    "Partition: {replica1, replica2} and {replica0, client0} cannot reach each"
+                            + " other",
                     "replica1: PHASE 1 → LEADER",
                     "The partition heals",
                     "replica0: LEADER → FOLLOWER");
@@ -96,7 +97,7 @@ class PartitionWindowTest {
             assertShows(window, "server0", "FOLLOWER", "2 y ✓");
             assertInOrder(
                     exportDiagram(window, "raft"),
-                    "Partition: A = {server1, server2}, B = {server0}",
+                    "Partition: {server1, server2} and server0 cannot reach each other",
                     "server1: CANDIDATE → LEADER",
                     "The partition heals",
                     "Dropped: ",
@@ -128,7 +129,8 @@ class PartitionWindowTest {
             assertEquals(1, Pattern.compile(">· 2 blocked").matcher(diagram).results().count());
             assertInOrder(
                     diagram,
-                    "Partition: A = {replica1, replica2}, B = {replica0, client0}",
+                    "Partition: {replica1, replica2} and {replica0, client0} cannot reach each"
+                            + " other",
                     "replica1: VIEW CHANGE → PRIMARY",
                     "The partition heals",
                     "replica0: VIEW CHANGE → BACKUP");
@@ -206,7 +208,7 @@ class PartitionWindowTest {
             window.screenshot("partition-trace-page");
             assertInOrder(
                     exportDiagram(window, "trace-page"),
-                    "Partition: A = {server0, server1}, B = {server2}",
+                    "Partition: {server0, server1} and server2 cannot reach each other",
                     "server0: CANDIDATE → LEADER");
             var directives = ItfFile.read(Files.readString(traceFile)).interventionDirectives();
             assertFalse(directives.isEmpty());
@@ -253,6 +255,10 @@ class PartitionWindowTest {
                     window.model().searchRun().stateProperty(),
                     state -> !(state instanceof RunState.Idle));
             Fx.run(() -> window.model().searchRun().stopSearch());
+            window.await(
+                    window.model().searchRun().stateProperty(),
+                    RunState.Finished.class::isInstance);
+            window.click("#banner-details");
             window.until(
                     "the verdict",
                     () ->

@@ -64,10 +64,11 @@ class ValueOriginWindowTest {
             window.until("generated code", () -> window.shows("#generated-code .path-taken"));
             LaptopScreen.capture(window, "89-value-origin");
 
-            window.click("#value-back");
+            window.press(KeyCode.ALT, KeyCode.LEFT);
             awaitOrigin(window, "DoViewChange.lastNormal = 1 is sent");
             assertEquals(sender, selectedIndex(window));
-            for (int i = 0; i < 3; i++) {
+            window.click("#value-back");
+            for (int i = 0; i < 2; i++) {
                 window.press(KeyCode.ALT, KeyCode.LEFT);
             }
             window.until("no origin", () -> !window.shows("#value-origin"));

@@ -5,6 +5,7 @@ import dev.ironwright.invariants.report.flow.ValuePath;
 import dev.ironwright.workbench.controls.Buttons;
 import dev.ironwright.workbench.controls.FollowValueEvent;
 import dev.ironwright.workbench.controls.Panes;
+import dev.ironwright.workbench.controls.StatusLabels;
 import dev.ironwright.workbench.trace.model.FieldDiff;
 import dev.ironwright.workbench.trace.model.StateCard;
 import dev.ironwright.workbench.trace.model.TraceSelection;
@@ -162,6 +163,7 @@ public final class StateView extends VBox {
             header.getChildren().add(changedBadge);
         }
         var cardBox = new VBox(header, createFieldRows(card, showChangesOnly));
+        cardBox.getChildren().addAll(1, StatusLabels.of(card.status()));
         cardBox.getStyleClass().add("card");
         cardBox.getStyleClass().add(card.hasChanges() ? "card-changed" : "card-same");
         return cardBox;

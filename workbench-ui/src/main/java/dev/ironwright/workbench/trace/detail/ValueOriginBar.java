@@ -25,6 +25,7 @@ public final class ValueOriginBar extends HBox {
     private static final int MAX_LINKS = 3;
 
     private final ValueOriginViewModel viewModel;
+    private final Node page;
     private final TextFlow text = new TextFlow();
     private final ContextMenu choices = new ContextMenu();
 
@@ -34,6 +35,7 @@ public final class ValueOriginBar extends HBox {
     public ValueOriginBar(ValueOriginViewModel viewModel, Node page) {
         super(8);
         this.viewModel = viewModel;
+        this.page = page;
         setId("value-origin");
         choices.setId("value-choices");
         setMinSize(0, USE_PREF_SIZE);
@@ -67,7 +69,14 @@ public final class ValueOriginBar extends HBox {
     }
 
     private void show(Optional<ValueOriginViewModel.Origin> origin) {
+        // The page's keys must still work when the focused link has gone.
+        if (isFocusWithin()) {
+            page.requestFocus();
+        }
         text.getChildren().clear();
+        if (origin.isEmpty()) {
+            addText("to the step at which you clicked a value.");
+        }
         origin.ifPresent(it -> {
             addText(it.sentence());
             addLinks("\nFrom ", it.origins());

@@ -113,7 +113,7 @@ public final class ValueOriginViewModel {
 
     public void showTrace(Optional<DisplayedTrace> shown) {
         showExecution(shown.map(it -> new Provenance(it.configuredModel().instance(), it.trace())));
-        shown.filter(it -> it.stall().isPresent())
+        shown.filter(it -> it.overviewSubject().repetitionStart().isPresent())
                 .ifPresent(it -> {
                     int index = it.openingStateIndex();
                     var values = provenance.orElseThrow();

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /// A trace with the title and verdict needed to display it.
 ///
@@ -101,7 +102,8 @@ public record DisplayedTrace(
         var loopStart = overviewSubject().repetitionStart();
         int index = trace.length() - 1;
         if (loopStart.isPresent()) {
-            return LoopFocus.find(trace, loopStart.getAsInt()).orElse(index);
+            return LoopFocus.find(trace, loopStart.getAsInt())
+                    .orElse(stall.map(StallMarks::start).orElse(index));
         }
         while (claimName.isEmpty()
                 && index > 0
@@ -109,6 +111,17 @@ public record DisplayedTrace(
             index--;
         }
         return index;
+    }
+
+    /// Returns true for a lasso in whose loop no host and no shared variable changes.
+    public boolean staysUnchanged() {
+        var last = trace.last();
+        return loopStartIndex.isPresent()
+                && IntStream.range(loopStartIndex.getAsInt(), trace.length())
+                        .mapToObj(trace::stateAt)
+                        .allMatch(it ->
+                                it.hosts().equals(last.hosts())
+                                        && it.shared().equals(last.shared()));
     }
 
     /// Returns the steps that lead to a state.

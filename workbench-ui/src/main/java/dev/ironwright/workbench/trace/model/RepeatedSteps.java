@@ -2,6 +2,7 @@ package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
+import dev.ironwright.invariants.report.StallMarks;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,7 +59,11 @@ public record RepeatedSteps(
     static List<RepeatedSteps> findEnvironmentRuns(DisplayedTrace shown) {
         int last = shown.trace().length() - 1;
         var marked =
-                List.of(shown.openingStateIndex(), shown.loopStartIndex().orElse(last) + 1, last);
+                List.of(
+                        shown.openingStateIndex(),
+                        shown.stall().map(StallMarks::start).orElse(last),
+                        shown.loopStartIndex().orElse(last) + 1,
+                        last);
         var runs = new ArrayList<>(findTicks(shown.trace(), marked));
         if (shown.loopStartIndex().isPresent() || shown.stall().isPresent()) {
             runs.addAll(findRunsOf(Step.Drop.class, StepRow.LOSS_TITLE, shown.trace(), marked));

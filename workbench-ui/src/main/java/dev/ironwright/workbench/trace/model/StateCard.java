@@ -1,6 +1,8 @@
 package dev.ironwright.workbench.trace.model;
 
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.invariants.intervention.HostStatus;
+import dev.ironwright.invariants.intervention.UserInterventions;
 import dev.ironwright.invariants.report.flow.ValuePath;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Clock;
@@ -14,7 +16,12 @@ import java.util.Optional;
 /// One host, the shared or ghost variables, or the clocks, compared with the previous state.
 ///
 /// @param roleIndex the index of the host's role, which selects its colour, or -1 for variables
-public record StateCard(String name, int roleIndex, List<FieldDiff> fieldDiffs) {
+/// @param status the model's faults that affect a host; the clocks have their own card
+public record StateCard(String name, int roleIndex, List<FieldDiff> fieldDiffs, HostStatus status) {
+
+    public StateCard(String name, int roleIndex, List<FieldDiff> fieldDiffs) {
+        this(name, roleIndex, fieldDiffs, HostStatus.NONE);
+    }
 
     static final String SHARED_CARD_NAME = "shared variables";
     static final String GHOST_CARD_NAME = "ghost variables";
@@ -55,11 +62,13 @@ public record StateCard(String name, int roleIndex, List<FieldDiff> fieldDiffs) 
         var roles = stateAfter.hosts().stream().map(host -> host.id().role()).distinct().toList();
         for (var host : stateAfter.hosts()) {
             var previousState = stateBefore.flatMap(state -> hostStateOf(host.id(), state));
+            var faults = HostStatus.of(host.id(), stateAfter, UserInterventions.NONE).faults();
             cards.add(
                     new StateCard(
                             host.id().toString(),
                             roles.indexOf(host.id().role()),
-                            FieldDiff.compareStates(previousState, host.state())));
+                            FieldDiff.compareStates(previousState, host.state()),
+                            new HostStatus(faults, Optional.empty())));
         }
         stateAfter
                 .shared()
