@@ -125,7 +125,7 @@ class OverviewOfBugsTest {
                 "%d of %d chains include the faulty step, and %d are within four links; %d of %d steps are in them"
                         .formatted(hitCount, traceCount, nearCount, chainStepCount, stepCount);
         IO.println(result);
-        assertTrue(hitCount >= 5 && nearCount >= 9, result);
+        assertTrue(hitCount >= 5 && nearCount >= 11, result);
     }
 
     private static String resource(String name) throws IOException {

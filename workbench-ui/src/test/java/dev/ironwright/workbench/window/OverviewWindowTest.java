@@ -36,7 +36,7 @@ class OverviewWindowTest {
             var link =
                     Fx.call(() ->
                             ((Text) window.node("#overview-step-12 .overview-link")).getText());
-            assertTrue(link.startsWith("* replica2.lastNormal = 1 (line "), link);
+            assertTrue(link.startsWith("* replica2.log = [] (line "), link);
 
             window.click("#overview-step-12");
             assertEquals(

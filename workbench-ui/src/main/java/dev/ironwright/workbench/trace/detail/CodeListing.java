@@ -179,14 +179,7 @@ final class CodeListing {
         if (!rows.isEmpty()) {
             addHelperTitle(excerpt);
         }
-        var source =
-                excerpt.lines().stream()
-                        .map(Explanation.Line::text)
-                        .collect(Collectors.joining("\n"));
-        var styles = new ArrayList<>(Collections.nCopies(source.length(), List.<String>of()));
-        JavaTokens.tokenize(source)
-                .forEach(it ->
-                        addStyle(styles.subList(it.start(), it.end()), it.kind().styleClass()));
+        var styles = syntaxStyles(excerpt);
         int margin = excerpt.indentation();
         int offset = 0;
         for (var line : excerpt.lines()) {
@@ -230,6 +223,19 @@ final class CodeListing {
                 addWrapped(noteRow(note, isDeciding, file, line.number()), indent);
             }
         }
+    }
+
+    /// Returns the styles of each character of the lines, including their separators.
+    private static List<List<String>> syntaxStyles(Explanation.Excerpt excerpt) {
+        var source =
+                excerpt.lines().stream()
+                        .map(Explanation.Line::text)
+                        .collect(Collectors.joining("\n"));
+        var styles = new ArrayList<>(Collections.nCopies(source.length(), List.<String>of()));
+        JavaTokens.tokenize(source)
+                .forEach(it ->
+                        addStyle(styles.subList(it.start(), it.end()), it.kind().styleClass()));
+        return styles;
     }
 
     private void addHelperTitle(Explanation.Excerpt excerpt) {

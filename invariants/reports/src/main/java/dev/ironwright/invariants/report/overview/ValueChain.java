@@ -160,7 +160,7 @@ final class ValueChain {
                         .thenComparing(it -> steps.get(it - 1).losses().isEmpty())
                         .thenComparing(earlierHistory::contains)
                         .thenComparing(this::isSpontaneous)
-                        .thenComparing(it -> Math.abs(it - olderWriter))
+                        .thenComparingInt(it -> Math.abs(it - olderWriter))
                         .thenComparing(Comparator.reverseOrder());
         links.keySet().stream().sorted(order).limit(length).forEach(selected::add);
     }
