@@ -36,6 +36,11 @@ class StallWindowTest {
             window.until("the fairness", () -> window.shows("#missing-fairness"));
             assertTrue(window.text("#missing-fairness").contains("tolerate lasting faults"));
             assertTrue(Fx.call(() -> window.shows(".overview-row .host-status")));
+            window.until(
+                    "generated code",
+                    () ->
+                            window.shows("#generated-code .path-taken")
+                                    || window.shows("#no-generated-code"));
             window.screenshot("stall");
             for (var row : Fx.call(window.model().claims().rowsProperty()::get)) {
                 assertNotEquals(ClaimVerdict.HOLDS, row.status().verdict(), row.name());
