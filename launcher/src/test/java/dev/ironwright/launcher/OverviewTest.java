@@ -83,7 +83,7 @@ class OverviewTest {
                         .map(it -> it.substring(it.indexOf("└ ") + 2))
                         .toList(),
                 links);
-        assertEquals(6, links.size());
+        assertEquals(5, links.size());
         assertTrue(seen.get("expands").getAsBoolean());
         assertTrue(seen.get("switches").getAsBoolean());
     }

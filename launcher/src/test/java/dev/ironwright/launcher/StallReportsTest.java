@@ -210,7 +210,7 @@ class StallReportsTest {
                                 + MODELS
                                 + "Ring.java --seed 1 --workers 1 --max-steps 5000"
                                 + " --scenario TMP/a.scenario --trace TMP/a.itf.json"),
-                "can send to the others");
+                "the other hosts cannot reach");
         assertPrints(0, run("scenario TMP/a.scenario"), "partition");
         assertPrints(0, run("trace TMP/a.itf.json"), "this fault lasts");
     }

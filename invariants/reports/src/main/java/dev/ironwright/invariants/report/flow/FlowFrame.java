@@ -181,6 +181,8 @@ public final class FlowFrame {
         tracker.begin(call);
     }
 
+    /// Pushes the flow of the call's result.
+    ///
     /// @param result the returned object, or null if it is a primitive
     public void endCall(@Nullable Object result, int slots, boolean hasReceiver) {
         tracker.pendingCall = entry;
