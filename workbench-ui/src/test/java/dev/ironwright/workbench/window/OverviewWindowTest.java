@@ -1,19 +1,24 @@
 package dev.ironwright.workbench.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.workbench.theme.Theme;
 
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -90,6 +95,39 @@ class OverviewWindowTest {
             window.until("a row", () -> window.shows(".overview-row"));
             window.screenshot("88-overview-" + model.replace(':', '-'));
             assertTrue(Fx.call(() -> Nodes.containsText(window.node(".overview-grid"), text)));
+        }
+    }
+
+    @Tag("long")
+    @Test
+    void paxosLabIsGroupedByBallotAndFitsThreeProposers(@TempDir Path folder) throws IOException {
+        var model =
+                Files.copy(
+                        Path.of("../course/paxos/handout/PaxosLab.java"),
+                        folder.resolve("PaxosLab.java"));
+        Files.copy(
+                Path.of("../course/paxos/handout/GradedClaims.java"),
+                folder.resolve("GradedClaims.java"));
+        var solution =
+                Files.readString(Path.of("../launcher/src/test/resources/course/paxos/Rules.java"));
+        var keepsPromise =
+                solution.replace(
+                        "Acceptor(vote.ballot(), Optional.of(vote))",
+                        "Acceptor(self.promised(), Optional.of(vote))");
+        assertNotEquals(solution, keepsPromise);
+        Files.writeString(folder.resolve("Rules.java"), keepsPromise);
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
+            window.open(model.toString());
+            window.setBound("ballots", "3");
+            window.press(KeyCode.F5);
+            window.until("the overview", () -> window.shows(".trace .in-chain"));
+            window.screenshot("87-overview-lab");
+            assertTrue(Fx.call(() -> window.shows(".trace .overview-loss")));
+            assertEquals("By ballot", window.text("#overview-grouping"));
+            var grid = Fx.call(() -> (ScrollPane) window.node(".trace .overview-grid"));
+            assertTrue(
+                    Fx.call(() ->
+                            grid.getContent().minWidth(-1) <= grid.getViewportBounds().getWidth()));
         }
     }
 }

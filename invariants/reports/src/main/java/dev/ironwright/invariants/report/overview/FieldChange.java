@@ -57,7 +57,7 @@ record FieldChange(String owner, String path, Object before, Object after, boole
     }
 
     /// Returns whether the change removes entries or decreases a number. Of the fields that the
-    /// claim does not read, only lists count, and not if they are used as queues.
+    /// claim does not read, only votes and lists count, and no list that is used as a queue.
     ///
     /// @param isLog whether the field is a list of varying length, whose entries should stay
     boolean isLoss(boolean isLog) {
@@ -65,6 +65,12 @@ record FieldChange(String owner, String path, Object before, Object after, boole
             return isLog
                     && !startsWith(now, old)
                     && (isClaimed || !startsWith(old.reversed(), now.reversed()));
+        }
+        if (before instanceof Optional<?> old
+                && old.isPresent()
+                && after instanceof Optional<?> now
+                && now.isPresent()) {
+            return lowersView(old.get(), now.get());
         }
         return isClaimed
                 && switch (after) {
@@ -76,18 +82,22 @@ record FieldChange(String owner, String path, Object before, Object after, boole
                             old.entrySet().stream()
                                     .anyMatch(
                                             it -> losesEntry(it.getValue(), now.get(it.getKey())));
-                    case Optional<?> now when now.isEmpty() -> StateField.holdsData(before);
-                    case Optional<?> now
-                            when before instanceof Optional<?> old && old.isPresent() ->
-                            rankOf(now.get()) < rankOf(old.get());
+                    case Optional<?> now -> now.isEmpty() && StateField.holdsData(before);
                     default -> false;
                 };
     }
 
-    /// Returns a number, or a record's leading number such as the ballot of a vote, or else 0.
-    private static long rankOf(Object value) {
-        var first = StateField.allOf(value, _ -> false).values().stream().findFirst();
-        return first.map(StateField::value).orElse(0) instanceof Number it ? it.longValue() : 0;
+    /// Returns true if a value such as a vote is replaced by one of an earlier ballot or view.
+    private static boolean lowersView(Object old, Object now) {
+        var oldFields = StateField.allOf(old, _ -> false);
+        return StateField.allOf(now, _ -> false).entrySet().stream()
+                .filter(it ->
+                        ViewField.hasUsualName(it.getKey()) && oldFields.containsKey(it.getKey()))
+                .anyMatch(it ->
+                        it.getValue().value() instanceof Number newView
+                                && Objects.requireNonNull(oldFields.get(it.getKey())).value()
+                                        instanceof Number oldView
+                                && newView.longValue() < oldView.longValue());
     }
 
     /// Shared variables often map each host to its log.

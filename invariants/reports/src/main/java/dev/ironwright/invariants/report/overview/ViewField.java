@@ -76,7 +76,7 @@ record ViewField(String path) {
         var packets = steps.stream().flatMap(it -> it.sent().stream()).toList();
         return packets.stream()
                 .flatMap(it -> StateField.allOf(it.message(), _ -> false).keySet().stream())
-                .filter(USUAL_NAME.asMatchPredicate())
+                .filter(ViewField::hasUsualName)
                 .distinct()
                 .map(ViewField::new)
                 .filter(field ->
@@ -85,6 +85,10 @@ record ViewField(String path) {
                                         .distinct()
                                         .count()
                                 > 1);
+    }
+
+    static boolean hasUsualName(String fieldName) {
+        return USUAL_NAME.matcher(fieldName).matches();
     }
 
     private static int direction(FieldChange change) {
@@ -97,7 +101,7 @@ record ViewField(String path) {
     static Optional<ViewField> guess(List<OverviewStep> steps) {
         var candidates = candidates(steps);
         return candidates.stream()
-                .filter(it -> USUAL_NAME.matcher(it.name()).matches())
+                .filter(it -> hasUsualName(it.name()))
                 .findFirst()
                 .or(() -> candidates.stream().filter(it -> it.behavesLikeView(steps)).findFirst());
     }
