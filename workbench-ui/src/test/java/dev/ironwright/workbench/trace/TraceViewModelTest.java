@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Disabled;
+import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.internal.code.GeneratedImplementation;
 import dev.ironwright.invariants.report.StallMarks;
 import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.invariants.report.overview.TraceOverview;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.generator.ActionMethod;
 import dev.ironwright.protocols.generator.GeneratedFile;
@@ -87,6 +89,24 @@ class TraceViewModelTest {
         var rows = trace.matchingStepsProperty().get();
         assertEquals(List.of(0, 3, 4, 8, 9), Values.map(rows, StepRow::stateIndex));
         assertTrue(rows.get(2).messageDetail().endsWith("no fair run recovered from here"));
+    }
+
+    @Test
+    void runOfTicksIsFoldedInTheStepsAndInTheOverview() {
+        showTraces();
+        var original = trace.displayedTraceProperty().get().orElseThrow().trace();
+        var host = original.initial().hosts().getFirst().id();
+        var tick = new Trace.Transition(new Step.Tick(host), original.initial());
+        var steps = Values.append(Collections.nCopies(4, tick), original.transitions().getFirst());
+        var waiting =
+                new TitledTrace(new Trace(original.initial(), steps), "deadlock", "deadlock", "");
+        var shown = DisplayedTrace.of(SUBJECT, waiting);
+        trace.showTraces(List.of(shown));
+        assertEquals(
+                List.of(0, 4, 5),
+                Values.map(trace.matchingStepsProperty().get(), StepRow::stateIndex));
+        var keyRows = TraceOverview.of(shown.overviewSubject()).keyRows();
+        assertEquals(List.of(5), Values.map(keyRows, TraceOverview.Row::stateIndex));
     }
 
     @Test

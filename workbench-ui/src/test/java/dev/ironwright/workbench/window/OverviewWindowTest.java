@@ -1,6 +1,7 @@
 package dev.ironwright.workbench.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,10 +44,25 @@ class OverviewWindowTest {
                             ((Text) window.node("#overview-step-12 .overview-link")).getText());
             assertTrue(link.startsWith("* replica2.log = [] (line "), link);
 
-            window.click("#overview-step-12");
+            window.click("#overview-step-18");
             assertEquals(
-                    11, Fx.call(() -> window.model().trace().selectedStateIndexProperty().get()));
+                    17, Fx.call(() -> window.model().trace().selectedStateIndexProperty().get()));
             LaptopScreen.capture(window, "87-overview");
+
+            assertFalse(Fx.call(() -> window.shows("#overview-step-1")));
+            window.press(KeyCode.HOME);
+            window.until("the selected state", () -> window.shows("#overview-step-1"));
+            window.press(KeyCode.DOWN);
+            window.until("the state folded again", () -> !window.shows("#overview-step-1"));
+            window.press(KeyCode.UP);
+            window.press(KeyCode.ENTER);
+            window.press(KeyCode.DOWN);
+            assertEquals(
+                    1, Fx.call(() -> window.model().trace().selectedStateIndexProperty().get()));
+            assertTrue(Fx.call(() -> window.shows("#overview-step-1")));
+            Fx.run(() -> ((ScrollPane) window.node(".trace .overview-grid")).setVvalue(0));
+            window.click("#overview-fold-1");
+            window.until("the collapsed fold", () -> !window.shows("#overview-step-1"));
 
             Fx.run(() ->
                     ((MenuButton) window.node("#overview-grouping")).getItems().getLast().fire());

@@ -81,7 +81,7 @@ class ValueOriginWindowTest {
     }
 
     @Test
-    void clocksAppearInBothDiagramsAndTicksFold() {
+    void clocksAppearInBothDiagrams() {
         try (var window = new OpenWindow(Theme.LIGHT, 1366, 768)) {
             window.open("leader-lease:lends-early");
             window.press(KeyCode.F5);
