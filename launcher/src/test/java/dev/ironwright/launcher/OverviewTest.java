@@ -23,12 +23,14 @@ class OverviewTest {
             all("#overview .loss").at(-1).click();
             const code = byId("step-code").innerText;
             const links = all("#overview .link").map(it => it.innerText.slice(2)).join("\\n");
-            const folded = all("#overview details").at(-1), wasOpen = folded.open;
+            const folded = all("#overview details").at(-1);
+            // The page opened it to show the initial state.
+            folded.open = false;
             all("#steps li")[parseInt(folded.innerText) - 1].click();
             const hidesSequence = byId("diagram").offsetHeight === 0;
             byId("show-sequence").click();
             return {
-              keys, code, links, expands: !wasOpen && folded.open,
+              keys, code, links, expands: folded.open,
               switches: hidesSequence && byId("diagram").offsetHeight > 0,
             };
             """;
