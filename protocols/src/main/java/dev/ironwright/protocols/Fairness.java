@@ -11,6 +11,10 @@ import java.util.function.BiPredicate;
 /// value.
 public sealed interface Fairness extends Assumption {
 
+    /// The declaration of [Setup#fairLoss]. Compare with `equals`: it is a [OneOf] that covers
+    /// no action, because a new case would break the exhaustive switches of existing programs.
+    Fairness LOSS = new OneOf(List.of(), true, Optional.of((_, _) -> false));
+
     /// Weak fairness: an action that stays enabled is eventually taken.
     record Weak(Class<? extends Action<?>> action) implements Fairness {}
 

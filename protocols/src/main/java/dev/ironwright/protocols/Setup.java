@@ -295,6 +295,16 @@ public record Setup(
         return withAssumptions(List.of(new Fairness.Delivery()));
     }
 
+    /// Assumes that if a lossy network loses the last copy in flight of a packet infinitely
+    /// often, then that packet is received infinitely often. [#fairDelivery] alone lets the
+    /// network lose every copy while the receiver is busy.
+    ///
+    /// A loss is exempt if the destination is down, a partition cuts the link, or a [FairOnly]
+    /// assumption excludes the packet.
+    public Setup fairLoss() {
+        return withAssumptions(List.of(Fairness.LOSS));
+    }
+
     /// Assumes that every clock keeps ticking while it can.
     public Setup fairClocks() {
         return withAssumptions(List.of(new Fairness.Clocks()));

@@ -115,6 +115,7 @@ final class HelpfulSteps {
                     "weak fairness of " + fairActionClass.getSimpleName();
             case Fairness.Strong(var fairActionClass) ->
                     "strong fairness of " + fairActionClass.getSimpleName();
+            case Fairness.OneOf loss when loss.equals(Fairness.LOSS) -> "fair loss";
             case Fairness.OneOf jointFairness ->
                     (jointFairness.strong() ? "strong" : "weak")
                             + " fairness of "

@@ -88,6 +88,8 @@ final class InstanceAssumptions {
         return switch (fairness) {
             case Fairness.Weak it -> "Weakly fair: " + it.action().getSimpleName();
             case Fairness.Strong it -> "Strongly fair: " + it.action().getSimpleName();
+            case Fairness.OneOf it when it.equals(Fairness.LOSS) ->
+                    "A packet whose last copy is lost infinitely often is received.";
             case Fairness.OneOf it ->
                     (it.strong() ? "Strongly fair: " : "Weakly fair: ")
                             + String.join(" or ", Values.map(it.actions(), Class::getSimpleName))
