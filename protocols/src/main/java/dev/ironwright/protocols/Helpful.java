@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Names the fair step that reaches the goal of a [Settles] claim.
+/// Names the fair step that reaches the goal of a [Settles] or a [Recurs] claim.
 ///
 /// On the claim, it names an action, which the claim's first host of that role takes. On a boolean
 /// method with one [Packet] parameter, it selects the packets of which any one suffices when it is

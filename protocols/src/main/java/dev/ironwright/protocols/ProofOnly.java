@@ -9,9 +9,9 @@ import java.lang.annotation.Target;
 /// any claim, but do not slow down a search or change its counterexamples. `check --lemmas`
 /// includes them.
 ///
-/// It applies to an [Invariant], a [Witnessed] claim, a [StepInvariant], a [Settles] claim or a
-/// liveness claim whose [Proof] names another, or to all such claims that are nested in the
-/// annotated type. That type may be in a file of its own:
+/// It applies to an [Invariant], a [Witnessed] claim, a [StepInvariant], a [Settles], [Recurs] or
+/// [Chooses] lemma, or a liveness claim whose [Proof] names another, or to all such claims that are
+/// nested in the annotated type. That type may be in a file of its own:
 ///
 /// ```java
 /// @ProofOnly

@@ -6,6 +6,7 @@ import dev.ironwright.protocols.AlwaysEventually;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.Change;
+import dev.ironwright.protocols.Chooses;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.Eventually;
@@ -75,6 +76,12 @@ public record ClaimType(
         return assumptions.stream().filter(it -> it.is(Timely.class)).toList();
     }
 
+    /// Returns false for a claim that a search cannot refute: one that assumes time limits, or
+    /// that holds only for some value of an unknown.
+    public boolean isSearchable() {
+        return timeLimits().isEmpty() && !is(Chooses.class);
+    }
+
     @SuppressWarnings("unchecked")
     static ClaimType of(Class<?> recordClass, ModelTypes modelTypes) {
         if (!recordClass.isRecord()) {
@@ -113,6 +120,7 @@ public record ClaimType(
     private static List<ClaimType> assumptionsOf(Class<?> recordClass, ModelTypes modelTypes) {
         var types = LivenessLemmas.assumptionsUnder(recordClass);
         LivenessLemmas.requireValidTiming(recordClass, types);
+        LivenessLemmas.requireValidChoice(recordClass);
         types.forEach(ModelAssertions::enable);
         return types.stream()
                 .map(it -> LivenessLemmas.requireConstantLimit(of(it, modelTypes)))

@@ -4,6 +4,7 @@ import com.google.common.base.CaseFormat;
 import com.google.common.reflect.TypeToken;
 
 import dev.ironwright.protocols.Action;
+import dev.ironwright.protocols.Chooses;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Fault;
@@ -14,6 +15,7 @@ import dev.ironwright.protocols.Picture;
 import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Reachable;
+import dev.ironwright.protocols.Recurs;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Settles;
 import dev.ironwright.protocols.StepConstraint;
@@ -161,7 +163,13 @@ public record Model(
     /// Returns true for a claim that models omit because it is marked [ProofOnly].
     public static boolean isProofOnly(Class<?> type) {
         boolean canBeHidden =
-                Stream.of(Invariant.class, Witnessed.class, StepInvariant.class, Settles.class)
+                Stream.of(
+                                        Invariant.class,
+                                        Witnessed.class,
+                                        StepInvariant.class,
+                                        Settles.class,
+                                        Recurs.class,
+                                        Chooses.class)
                                 .anyMatch(kind -> isConcreteSubtype(type, kind))
                         || (isConcreteSubtype(type, Temporal.class)
                                 && !LivenessLemmas.namedBy(type).isEmpty());

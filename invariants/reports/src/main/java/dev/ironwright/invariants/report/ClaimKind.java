@@ -1,9 +1,11 @@
 package dev.ironwright.invariants.report;
 
 import dev.ironwright.protocols.Chain;
+import dev.ironwright.protocols.Chooses;
 import dev.ironwright.protocols.Constraint;
 import dev.ironwright.protocols.Final;
 import dev.ironwright.protocols.Reachable;
+import dev.ironwright.protocols.Recurs;
 import dev.ironwright.protocols.Refinement;
 import dev.ironwright.protocols.Settles;
 import dev.ironwright.protocols.StepInvariant;
@@ -53,7 +55,7 @@ public enum ClaimKind {
         if (claim.is(Timed.class)) {
             return TIME_BOUND;
         }
-        if (claim.is(Settles.class)) {
+        if (claim.is(Settles.class) || claim.is(Recurs.class) || claim.is(Chooses.class)) {
             return LIVENESS_LEMMA;
         }
         if (claim.is(Temporal.class)) {

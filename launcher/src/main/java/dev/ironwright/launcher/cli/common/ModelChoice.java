@@ -184,22 +184,24 @@ public record ModelChoice(
         return load(withLemmas(compiled, selectedClaims));
     }
 
-    /// Adds the `@ProofOnly` claims, except those with time limits, which no search can check.
+    /// Adds the `@ProofOnly` claims, except those that no search can check.
     private static Loaded withLemmas(Loaded compiled, List<String> claimNames) {
         var model = ProofAttempt.withProofOnlyClaims(compiled).model();
-        var untimedNames = new ArrayList<String>();
+        var searchableNames = new ArrayList<String>();
         for (var claim : model.claims()) {
-            if (claim.timeLimits().isEmpty()) {
-                untimedNames.add(claim.name());
+            if (claim.isSearchable()) {
+                searchableNames.add(claim.name());
             } else if (claimNames.contains(claim.name())) {
+                var feature =
+                        claim.timeLimits().isEmpty() ? "chooses a value" : "assumes time limits";
                 throw CommandFailure.usageError(
-                        claim.name() + " assumes time limits, which a search does not support",
+                        claim.name() + " " + feature + ", which a search does not support",
                         "Use prove with --property " + claim.name() + ".");
             }
         }
         return new Loaded(
                 compiled.name(),
-                model.claiming(untimedNames),
+                model.claiming(searchableNames),
                 compiled.sources(),
                 compiled.variant(),
                 compiled.warnings());

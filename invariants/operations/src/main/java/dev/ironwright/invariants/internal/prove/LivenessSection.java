@@ -15,6 +15,7 @@ import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.protocols.LimitedSkew;
 import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
@@ -139,7 +140,8 @@ public record LivenessSection(ProofFindings findings) {
     }
 
     static void addAssumptions(List<ClaimType> assumptions, DocumentBuilder out) {
-        var timeLimits = Values.filter(assumptions, it -> it.is(Timely.class));
+        var timeLimits =
+                Values.filter(assumptions, it -> it.is(Timely.class) || it.is(LimitedSkew.class));
         addAssumptions("Assumed time limits, which apply from the start", timeLimits, out);
         addAssumptions(
                 "Assumed to hold from some point on",
