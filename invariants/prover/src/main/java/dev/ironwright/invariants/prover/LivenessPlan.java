@@ -6,6 +6,7 @@ import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Model;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,16 +16,17 @@ import java.util.Set;
 /// @param required the claims to prove
 record LivenessPlan(Model model, ProofPlans plans, List<ClaimType> required) {
 
-    /// Returns the required claims, each after its lemmas.
+    /// Returns the required claims, each after those of its lemmas that do not rest on it.
     List<ClaimType> inOrder() {
         var ordered = new LinkedHashSet<ClaimType>();
-        required.forEach(it -> addAfterLemmas(it, ordered));
+        var visited = new HashSet<ClaimType>();
+        required.forEach(it -> addAfterLemmas(it, visited, ordered));
         return ordered.stream().filter(required::contains).toList();
     }
 
-    private void addAfterLemmas(ClaimType claim, Set<ClaimType> ordered) {
-        if (!ordered.contains(claim)) {
-            lemmasOf(claim).forEach(it -> addAfterLemmas(it, ordered));
+    private void addAfterLemmas(ClaimType claim, Set<ClaimType> visited, Set<ClaimType> ordered) {
+        if (visited.add(claim)) {
+            lemmasOf(claim).forEach(it -> addAfterLemmas(it, visited, ordered));
             ordered.add(claim);
         }
     }
@@ -41,6 +43,10 @@ record LivenessPlan(Model model, ProofPlans plans, List<ClaimType> required) {
                 .filter(it -> !required.contains(it))
                 .distinct()
                 .toList();
+    }
+
+    boolean isOnCycle(ClaimType claim) {
+        return new LemmaCycles(plans.plansByClaim()).restsOnItself(claim);
     }
 
     boolean isLemma(ClaimType claim) {

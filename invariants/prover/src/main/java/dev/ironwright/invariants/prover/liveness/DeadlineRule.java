@@ -246,12 +246,8 @@ final class DeadlineRule {
         return atMost(Terms.plus(system.tickOf(at, clock(at)), limit), due(at));
     }
 
-    /// Returns a time limit, or 0 if its method throws.
     private Term limit(String method) {
-        var attempt =
-                Failures.attemptInAnyMode(() -> limits.call(state, Timely.class, method).term());
-        var ticks = Chosen.requireNoLoop(attempt.result(), "a time limit");
-        return Terms.conditional(attempt.failure(), Terms.ZERO, ticks);
+        return limits.limit(state, Timely.class, method);
     }
 
     private Term due(SymbolicState at) {

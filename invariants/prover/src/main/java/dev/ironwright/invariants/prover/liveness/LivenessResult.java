@@ -15,7 +15,7 @@ public sealed interface LivenessResult {
     ///
     /// @param steps numbered sentences, which refer to each other
     /// @param fairness the fairness assumptions that it uses
-    /// @param caveats sentences that start with `Vacuous:`, `Conditional:` or `Bound as rank:`
+    /// @param caveats sentences that start with a label such as `Vacuous:` or `Bound as rank:`
     /// @param lemmas the liveness claims that it names
     /// @param isLemma whether the claim was proved only because another one names it
     /// @param bound the sentence that a deadline states

@@ -2,6 +2,7 @@ package dev.ironwright.invariants.prover.liveness;
 
 import dev.ironwright.invariants.prover.source.Methods;
 import dev.ironwright.protocols.Deadline;
+import dev.ironwright.protocols.LimitedSkew;
 import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.model.ClaimType;
 
@@ -27,5 +28,12 @@ public record TimeBoundText(Methods methods) {
         var delay = methods.resultTextOf(assumption.record(), Timely.class, "delay");
         return "Under %s, the longest wait, in ticks of any clock, is `%s` for an enabled fair action and `%s` for a fair delivery."
                 .formatted(assumption.name(), period, delay);
+    }
+
+    /// Returns the sentence that a [LimitedSkew] assumption states.
+    public String skewOf(ClaimType assumption) {
+        var skew = methods.resultTextOf(assumption.record(), LimitedSkew.class, "skew");
+        return "Under %s, the clocks of the hosts that keep running differ by at most `%s` ticks."
+                .formatted(assumption.name(), skew);
     }
 }

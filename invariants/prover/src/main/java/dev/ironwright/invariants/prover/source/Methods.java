@@ -2,6 +2,7 @@ package dev.ironwright.invariants.prover.source;
 
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimap;
+import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ReturnTree;
 
@@ -47,14 +48,20 @@ public final class Methods {
 
     /// Returns the expression that a record's implementation of a method returns, or else a call.
     public String resultTextOf(Class<?> record, Class<?> owner, String methodName) {
-        var method = overrideIn(record, methodOf(owner, methodName, 0));
+        return resultOf(overrideIn(record, methodOf(owner, methodName, 0)))
+                .map(it -> it.toString().replaceAll("\\s+", " "))
+                .orElse(methodName + "()");
+    }
+
+    /// Returns the expression of a method whose only statement returns it.
+    Optional<ExpressionTree> resultOf(ExecutableElement method) {
         if (sources.declarationOf(method) instanceof MethodTree tree
                 && tree.getBody() != null
                 && tree.getBody().getStatements().size() == 1
                 && tree.getBody().getStatements().getFirst() instanceof ReturnTree result) {
-            return result.getExpression().toString().replaceAll("\\s+", " ");
+            return Optional.ofNullable(result.getExpression());
         }
-        return methodName + "()";
+        return Optional.empty();
     }
 
     ExecutableElement methodOf(Class<?> declaringType, String methodName, int parameterCount) {

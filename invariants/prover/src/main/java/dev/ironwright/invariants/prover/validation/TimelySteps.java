@@ -9,10 +9,12 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.prover.liveness.FairStep;
 import dev.ironwright.invariants.prover.validation.StateSampler.Transition;
 import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.FairOnly;
 import dev.ironwright.protocols.Fairness;
+import dev.ironwright.protocols.LimitedSkew;
 import dev.ironwright.protocols.Timely;
 import dev.ironwright.protocols.Values;
 
@@ -32,7 +34,7 @@ final class TimelySteps {
     /// A transition, with the conditions that it satisfies.
     ///
     /// @param isExempt whether a [FairOnly] assumption lets it wait forever
-    /// @param isPossible false if an assumed constraint excludes its result. It still counts as
+    /// @param isPossible false if an assumption excludes its result. It still counts as
     ///     enabled, so that no clock passes its limit
     record Move(
             Transition transition,
@@ -56,6 +58,7 @@ final class TimelySteps {
     private final List<FairStep> fairSteps;
     private final Timely limits;
     private final List<FairOnly> exemptions;
+    private final List<LimitedSkew> skews;
     private final Map<GlobalState, List<Move>> movesByState = new HashMap<>();
 
     TimelySteps(
@@ -70,6 +73,7 @@ final class TimelySteps {
         this.fairSteps = Values.filter(fairSteps, it -> it.kind() != FairStep.Kind.CHANNEL);
         limits = Iterables.getOnlyElement(Iterables.filter(assumptions, Timely.class));
         exemptions = ImmutableList.copyOf(Iterables.filter(assumptions, FairOnly.class));
+        skews = ImmutableList.copyOf(Iterables.filter(assumptions, LimitedSkew.class));
     }
 
     Position start(GlobalState state) {
@@ -128,8 +132,30 @@ final class TimelySteps {
         boolean isExempt =
                 step instanceof Step.Taken taken
                         && !CompiledCode.run("an assumption", () -> isFair(taken));
-        boolean isPossible = assumed.admit(transition.successor());
+        boolean isPossible = assumed.admit(transition.successor()) && keepsSkew(transition);
         return new Move(transition, conditions, isExempt, isPossible);
+    }
+
+    private boolean keepsSkew(Transition transition) {
+        if (skews.isEmpty() || !(transition.step() instanceof Step.Tick)) {
+            return true;
+        }
+        var after = transition.successor().get();
+        var time = after.environment().orElseThrow();
+        return CompiledCode.run(
+                "an assumption",
+                () -> {
+                    var ticks =
+                            after.hosts().stream()
+                                    .map(At::id)
+                                    .filter(host ->
+                                            exemptions.stream().allMatch(it -> it.runs(host)))
+                                    .mapToLong(it -> time.clock(it).tick())
+                                    .summaryStatistics();
+                    return ticks.getCount() == 0
+                            || skews.stream()
+                                    .allMatch(it -> ticks.getMax() - ticks.getMin() <= it.skew());
+                });
     }
 
     private boolean isFair(Step.Taken step) {

@@ -1,0 +1,140 @@
+package dev.ironwright.invariants.prover.source;
+
+import com.google.common.primitives.Primitives;
+import com.sun.source.tree.MethodInvocationTree;
+
+import dev.ironwright.protocols.Chooses;
+import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.StepConstraint;
+import dev.ironwright.protocols.model.Mistake;
+import dev.ironwright.protocols.model.MistakeException;
+
+import java.util.Optional;
+
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+
+/// The arbitrary method whose result a [Chooses] lemma fixes. The choice follows the execution, so
+/// nothing that defines or restricts the execution may depend on it.
+///
+/// Dependence is decided on the sources instead of the formulas, so that it includes code that a
+/// proof translates only in part, such as opaque methods and the setup.
+public final class ChosenUnknown {
+    private final SourceIndex sources;
+    private final Class<?> lemma;
+    private final ExecutableElement method;
+
+    /// Finds the unknown of a lemma.
+    ///
+    /// @throws MistakeException unless the unknown can equal every witness
+    public ChosenUnknown(SourceIndex sources, Class<?> lemma) {
+        this.sources = sources;
+        this.lemma = lemma;
+        method = calleeOf(methodOfLemma("unknown")).orElseThrow(this::notArbitrary);
+        if (!hasResultTypeOfUnknown(methodOfLemma("witness"))) {
+            throw Mistake.malformed(
+                    lemma,
+                    "the witness of " + lemma.getSimpleName() + " differs in type from " + name(),
+                    "Give `witness()` the same return type.");
+        }
+    }
+
+    /// Returns the call as a model writes it, such as `view()`.
+    public String name() {
+        return method.getSimpleName() + "()";
+    }
+
+    private ExecutableElement methodOfLemma(String name) {
+        var methods = sources.methods();
+        return methods.overrideIn(lemma, methods.methodOf(Chooses.class, name, 0));
+    }
+
+    private Optional<ExecutableElement> calleeOf(ExecutableElement unknown) {
+        return sources.methods()
+                .resultOf(unknown)
+                .filter(MethodInvocationTree.class::isInstance)
+                .map(it -> (ExecutableElement) sources.elementOf(it))
+                .filter(it ->
+                        OpaqueCode.isArbitrary(it)
+                                && it.getModifiers().contains(Modifier.STATIC)
+                                && it.getParameters().isEmpty());
+    }
+
+    private MistakeException notArbitrary() {
+        return Mistake.malformed(
+                lemma,
+                "the unknown of " + lemma.getSimpleName() + " is not arbitrary",
+                "Let `unknown()` only return a call of a static method without parameters that is"
+                        + " marked @Opaque(arbitrary = true).");
+    }
+
+    private boolean hasResultTypeOfUnknown(ExecutableElement witness) {
+        var type = method.getReturnType();
+        var name =
+                type.getKind().isPrimitive()
+                        ? Primitives.wrap(sources.erasureOf(type)).getName()
+                        : type.toString();
+        return witness.getReturnType().toString().equals(name);
+    }
+
+    /// Checks all code that can run without being called by a lemma: the setup, the bounds, the
+    /// states, the actions and the constraints.
+    public void requireAbsentFromProtocol() {
+        for (var type : sources.declaredTypes()) {
+            if (!type.getKind().isInterface() && !isLemma(sources.classOf(type))) {
+                requireAbsentFrom(type);
+            }
+        }
+    }
+
+    private static boolean isLemma(Class<?> type) {
+        return Claim.class.isAssignableFrom(type)
+                && !Constraint.class.isAssignableFrom(type)
+                && !StepConstraint.class.isAssignableFrom(type);
+    }
+
+    /// Checks the methods and constructors of a claim or an assumption.
+    public void requireAbsentFrom(Class<?> type) {
+        requireAbsentFrom(sources.typeElementOf(type));
+    }
+
+    private void requireAbsentFrom(TypeElement type) {
+        for (var member : sources.elements().getAllMembers(type)) {
+            // A static method runs only if it is called, or if it is a domain in the bounds.
+            boolean isHelper =
+                    member.getModifiers().contains(Modifier.STATIC)
+                            && type.getKind() != ElementKind.RECORD;
+            if (member instanceof ExecutableElement
+                    && !isHelper
+                    && !member.getModifiers().contains(Modifier.ABSTRACT)
+                    && sources.declarationOf(member) != null) {
+                requireAbsentFrom(member, type.getSimpleName().toString());
+            }
+        }
+    }
+
+    /// Checks the witness of the lemma.
+    public void requireAbsentFromWitness() {
+        requireAbsentFrom(methodOfLemma("witness"), "the witness");
+    }
+
+    /// Checks a rank of the lemma.
+    public void requireAbsentFromRank(String name) {
+        requireAbsentFrom(sources.methods().methodOf(lemma, name, 0), "the rank " + name);
+    }
+
+    private void requireAbsentFrom(Element code, String subject) {
+        if (sources.methods().mayReach(code, method)) {
+            throw Mistake.malformed(
+                    lemma,
+                    "%s depends on %s, whose value %s chooses"
+                            .formatted(subject, name(), lemma.getSimpleName()),
+                    "The choice depends on the execution. State %s without that unknown."
+                            .formatted(subject));
+        }
+    }
+}
