@@ -3,20 +3,27 @@ package dev.ironwright.invariants.prover.source;
 import com.google.common.primitives.Primitives;
 import com.sun.source.tree.MethodInvocationTree;
 
+import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Chooses;
 import dev.ironwright.protocols.Claim;
 import dev.ironwright.protocols.Constraint;
+import dev.ironwright.protocols.In;
 import dev.ironwright.protocols.StepConstraint;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
 
+import java.util.List;
 import java.util.Optional;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.util.ElementFilter;
 
 /// The arbitrary method whose result a [Chooses] lemma fixes. The choice follows the execution, so
 /// nothing that defines or restricts the execution may depend on it.
@@ -26,14 +33,18 @@ import javax.lang.model.element.TypeElement;
 public final class ChosenUnknown {
     private final SourceIndex sources;
     private final Class<?> lemma;
+    private final List<ExecutableElement> domains;
     private final ExecutableElement method;
 
     /// Finds the unknown of a lemma.
     ///
     /// @throws MistakeException unless the unknown can equal every witness
-    public ChosenUnknown(SourceIndex sources, Class<?> lemma) {
+    public ChosenUnknown(SourceIndex sources, Class<?> lemma, Class<?> bounds) {
         this.sources = sources;
         this.lemma = lemma;
+        var methodsOfBounds =
+                ElementFilter.methodsIn(sources.typeElementOf(bounds).getEnclosedElements());
+        domains = Values.filter(methodsOfBounds, this::mayBeDomain);
         method = calleeOf(methodOfLemma("unknown")).orElseThrow(this::notArbitrary);
         if (!hasResultTypeOfUnknown(methodOfLemma("witness"))) {
             throw Mistake.malformed(
@@ -46,6 +57,14 @@ public final class ChosenUnknown {
     /// Returns the call as a model writes it, such as `view()`.
     public String name() {
         return method.getSimpleName() + "()";
+    }
+
+    private boolean mayBeDomain(ExecutableElement methodOfBounds) {
+        return methodOfBounds.getParameters().isEmpty()
+                && methodOfBounds.getReturnType().getKind() == TypeKind.DECLARED
+                && sources.elements().recordComponentFor(methodOfBounds) == null
+                && Iterable.class.isAssignableFrom(
+                        sources.erasureOf(methodOfBounds.getReturnType()));
     }
 
     private ExecutableElement methodOfLemma(String name) {
@@ -97,7 +116,7 @@ public final class ChosenUnknown {
                 && !StepConstraint.class.isAssignableFrom(type);
     }
 
-    /// Checks the methods and constructors of a claim or an assumption.
+    /// Checks the methods, constructors and domains of a claim or an assumption.
     public void requireAbsentFrom(Class<?> type) {
         requireAbsentFrom(sources.typeElementOf(type));
     }
@@ -110,11 +129,32 @@ public final class ChosenUnknown {
                             && type.getKind() != ElementKind.RECORD;
             if (member instanceof ExecutableElement
                     && !isHelper
+                    && !domains.contains(member)
                     && !member.getModifiers().contains(Modifier.ABSTRACT)
                     && sources.declarationOf(member) != null) {
                 requireAbsentFrom(member, type.getSimpleName().toString());
             }
         }
+        var compiled = sources.classOf(type);
+        if (Action.class.isAssignableFrom(compiled) || Claim.class.isAssignableFrom(compiled)) {
+            requireAbsentFromDomainsOf(type);
+        }
+    }
+
+    /// The domain of another lemma may depend on the unknown, as in "all earlier views".
+    private void requireAbsentFromDomainsOf(TypeElement type) {
+        for (var domain : domains) {
+            if (type.getRecordComponents().stream().anyMatch(it -> mayRangeOver(it, domain))) {
+                requireAbsentFrom(domain, "a domain of " + type.getSimpleName());
+            }
+        }
+    }
+
+    /// A domain has the name of the component or of its [In], possibly in the plural.
+    private static boolean mayRangeOver(RecordComponentElement component, Element domain) {
+        var in = component.getAnnotation(In.class);
+        var name = in == null ? component.getSimpleName().toString() : in.value();
+        return domain.getSimpleName().toString().startsWith(name);
     }
 
     /// Checks the witness of the lemma.
