@@ -33,7 +33,7 @@ record LemmaCycles(Map<ClaimType, ProofPlans.Plan> plans) {
                         claim.record(),
                         "the argument is circular: " + claim.name() + " rests on itself",
                         "Only timed claims about states may form a cycle. Remove a lemma from"
-                            + " uses.");
+                                + " uses.");
             }
         }
     }

@@ -25,21 +25,17 @@ final class NowBinding {
     /// Returns the model to prove instead of the declared one. The ticks of declared clocks
     /// have a unit of their own, so nothing is bound to them.
     ///
-    /// @throws IllegalArgumentException if only some of the claims need the binding
+    /// @throws IllegalArgumentException if only some of the requested claims need the binding
     static Optional<Model> modelFor(ClaimSelection selection, Model model, Setup setup) {
-        var claims = Values.concat(selection.requestedClaims(), selection.livenessClaims());
-        var timed = Values.filter(claims, it -> !it.timeLimits().isEmpty());
+        var timed = Values.filter(selection.requestedClaims(), it -> !it.timeLimits().isEmpty());
         if (timed.isEmpty()
                 || setup.faults().clocks().isPresent()
                 || model.actions().stream().noneMatch(ActionType::readsClock)) {
             return Optional.empty();
         }
-        for (var claim : claims) {
+        for (var claim : selection.requestedClaims()) {
             if (!timed.contains(claim)) {
-                var remedy =
-                        selection.requestedClaims().contains(claim)
-                                ? "to prove one of them alone, " + Advice.SELECT_CLAIM.text()
-                                : "name the assumption in the uses of " + claim.name();
+                var remedy = "to prove one of them alone, " + Advice.SELECT_CLAIM.text();
                 throw new IllegalArgumentException(
                         ("%s and %s cannot share a proof, because only the first rests on a"
                                         + " Timely assumption, under which @Now reads a clock; %s")
@@ -49,17 +45,25 @@ final class NowBinding {
         return Optional.of(NowClocks.bind(model));
     }
 
-    /// Omits the invariants of a bound model, which other readings may violate.
+    /// Returns false for a lemma of a bound model that other readings may violate.
+    static boolean isReported(ClaimType claim, Model model) {
+        return !NowClocks.isBound(model) || !claim.timeLimits().isEmpty();
+    }
+
+    /// Omits the lemmas of a bound model that are not [reported][#isReported].
     ///
     /// @param omittedClaims receives the reason for each of them
     static List<String> reportedAmong(
             Set<String> provedNames,
             TranslatedModel translated,
             Map<String, String> omittedClaims) {
-        if (!NowClocks.isBound(translated.sizes().model())) {
+        var model = translated.sizes().model();
+        if (!NowClocks.isBound(model)) {
             return List.copyOf(provedNames);
         }
-        var timedNames = Values.map(translated.selection().livenessClaims(), ClaimType::name);
+        var timed =
+                Values.filter(translated.selection().livenessClaims(), it -> isReported(it, model));
+        var timedNames = Values.map(timed, ClaimType::name);
         provedNames.stream()
                 .filter(it -> !timedNames.contains(it))
                 .forEach(it -> omittedClaims.put(it, ClaimSelection.NOT_REQUESTED));
