@@ -44,23 +44,25 @@ final class FairSccFinder {
     /// @param stateIndices the states that a behaviour must stay in
     /// @param acceptingStates the states of which a component must contain at least one
     int[] findFairComponents(int[] stateIndices, BitSet acceptingStates) {
-        addPartition(stateIndices);
+        pendingPartitions.push(stateIndices);
         while (!pendingPartitions.isEmpty()) {
+            var partition = pendingPartitions.pop();
+            beginPartition(partition);
             sccFinder.visitComponents(
-                    pendingPartitions.pop(),
+                    partition,
                     (memberStates, fromIndex, toIndex) ->
                             checkFairness(memberStates, fromIndex, toIndex, acceptingStates));
         }
         return fairComponentByState;
     }
 
-    private void addPartition(int[] stateIndices) {
+    /// No other partition may be in progress, because its search could enter the unvisited states.
+    private void beginPartition(int[] stateIndices) {
         lastPartitionId++;
         for (int stateIndex : stateIndices) {
             partitionByState[stateIndex] = lastPartitionId;
             sccFinder.markUnvisited(stateIndex);
         }
-        pendingPartitions.push(stateIndices);
     }
 
     private void checkFairness(
@@ -132,7 +134,7 @@ final class FairSccFinder {
                 Arrays.stream(memberStates, fromIndex, toIndex)
                         .filter(stateIndex -> !enablesAnyCondition(stateIndex, starvedConditions))
                         .toArray();
-        addPartition(remainingStates);
+        pendingPartitions.push(remainingStates);
     }
 
     private boolean enablesAnyCondition(int stateIndex, BitSet conditionIds) {
