@@ -13,6 +13,8 @@ import dev.ironwright.invariants.StateClaims;
 import dev.ironwright.protocols.AssumedBound;
 import dev.ironwright.protocols.Eventually;
 import dev.ironwright.protocols.EventuallyAlways;
+import dev.ironwright.protocols.Fairness;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 
@@ -91,10 +93,7 @@ public final class ExecutionChecker {
     ///
     /// @param claim the claim whose assumptions may limit fairness
     public Optional<String> violatedFairness(Lasso lasso, ClaimType claim) {
-        var assumptions = AssumptionRules.supportedAssumptionsOf(instance.model(), claim);
-        var conditions =
-                new FairnessConditions(
-                        instance.setup().fairness(), FairnessLimit.of(tables, assumptions));
+        var conditions = new FairnessConditions(instance.setup().fairness(), limitOf(claim));
         var truncations = new BoundTruncations(tables);
         var counts = new FairnessCounts();
         var states = lasso.trace().states();
@@ -121,7 +120,29 @@ public final class ExecutionChecker {
                 .filter(id -> !counts.isTaken(id))
                 .filter(id -> conditions.get(id).isStrong() || counts.isAlwaysEnabled(id))
                 .mapToObj(id -> conditions.get(id).label())
-                .findFirst();
+                .findFirst()
+                .or(() ->
+                        instance.setup().fairness().contains(Fairness.LOSS)
+                                ? unfairlyLostPacket(lasso, claim).map(FairLoss::label)
+                                : Optional.empty());
+    }
+
+    /// Returns a packet for which the loop violates [Fairness#LOSS], whether or not the setup
+    /// declares it.
+    public Optional<Packet<?>> unfairlyLostPacket(Lasso lasso, ClaimType claim) {
+        var tally = new FairLoss(tables, List.of(Fairness.LOSS), limitOf(claim)).newTally();
+        var states = lasso.trace().states();
+        for (int i = lasso.loop(); i + 1 < states.size(); i++) {
+            if (!states.get(i).equals(states.get(i + 1))) {
+                tally.add(lasso.trace().transitions().get(i).step(), codec.encode(states.get(i)));
+            }
+        }
+        return tally.neverReceived().stream().findFirst();
+    }
+
+    private FairnessLimit limitOf(ClaimType claim) {
+        return FairnessLimit.of(
+                tables, AssumptionRules.supportedAssumptionsOf(instance.model(), claim));
     }
 
     private List<Row> rowsOf(GlobalState state) {

@@ -1,11 +1,15 @@
 package dev.ironwright.invariants.liveness;
 
+import dev.ironwright.protocols.Packet;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Constructs a short fair cycle within a fair strongly connected component.
 ///
@@ -15,48 +19,62 @@ final class FairCycleBuilder {
 
     private final SuccessorBuffer successorBuffer;
     private final FairnessConditions fairnessConditions;
+    private final FairLoss fairLoss;
+    private final Set<Packet<?>> keptPackets;
     private final int[] fairComponentByState;
     private final BitSet acceptingStates;
 
+    /// @param keptPackets the packets whose last copy the cycle must not lose
     /// @param fairComponentByState the fair component of each state
     FairCycleBuilder(
             SuccessorBuffer successorBuffer,
             FairnessConditions fairnessConditions,
+            FairLoss fairLoss,
+            Set<Packet<?>> keptPackets,
             int[] fairComponentByState,
             BitSet acceptingStates) {
         this.successorBuffer = successorBuffer;
         this.fairnessConditions = fairnessConditions;
+        this.fairLoss = fairLoss;
+        this.keptPackets = keptPackets;
         this.fairComponentByState = fairComponentByState;
         this.acceptingStates = acceptingStates;
     }
 
-    /// The fairness conditions that a cycle must still satisfy, and whether it must still visit
-    /// a violating state.
-    private record CycleRequirements(BitSet unmetConditionIds, boolean needsAcceptingState) {
+    /// The fairness conditions that a cycle must still satisfy, the packets that it must still
+    /// receive, and whether it must still visit a violating state.
+    private record CycleRequirements(
+            BitSet unmetConditionIds, Set<Packet<?>> awaitedPackets, boolean needsAcceptingState) {
 
         boolean areAllSatisfied() {
-            return unmetConditionIds.isEmpty() && !needsAcceptingState;
+            return unmetConditionIds.isEmpty() && awaitedPackets.isEmpty() && !needsAcceptingState;
         }
     }
 
     /// Returns a fair cycle through a state. It is empty if stuttering there forever is fair.
     List<StateGraphEdge> fairCycleThrough(int stateIndex) {
         var requiredConditions = new BitSet();
+        var requiredPackets = new HashSet<Packet<?>>();
         while (true) {
-            var cycle = buildCycle(stateIndex, requiredConditions);
+            var cycle = buildCycle(stateIndex, requiredConditions, requiredPackets);
             var unmetConditions = violatedConditions(stateIndex, cycle);
-            if (unmetConditions.isEmpty()) {
+            var neverReceived = fairLoss.tallyOf(cycle, successorBuffer.graph()).neverReceived();
+            if (unmetConditions.isEmpty() && neverReceived.isEmpty()) {
                 return cycle;
             }
             requiredConditions.or(unmetConditions);
+            requiredPackets.addAll(neverReceived);
         }
     }
 
-    private List<StateGraphEdge> buildCycle(int stateIndex, BitSet requiredConditions) {
+    private List<StateGraphEdge> buildCycle(
+            int stateIndex, BitSet requiredConditions, Set<Packet<?>> requiredPackets) {
         var cycle = new ArrayList<StateGraphEdge>();
         var requirements =
                 new CycleRequirements(
-                        (BitSet) requiredConditions.clone(), !acceptingStates.get(stateIndex));
+                        (BitSet) requiredConditions.clone(),
+                        requiredPackets,
+                        !acceptingStates.get(stateIndex));
         requirements.unmetConditionIds.andNot(disabledWeakConditions(stateIndex));
         int currentStateIndex = stateIndex;
         while (!requirements.areAllSatisfied()) {
@@ -79,8 +97,11 @@ final class FairCycleBuilder {
             unmetConditions.clear(conditionId);
         }
         unmetConditions.andNot(disabledWeakConditions(edge.targetIndex()));
+        var awaitedPackets = new HashSet<>(requirements.awaitedPackets);
+        FairLoss.receivedBy(edge.event().step()).ifPresent(awaitedPackets::remove);
         return new CycleRequirements(
                 unmetConditions,
+                awaitedPackets,
                 requirements.needsAcceptingState && !acceptingStates.get(edge.targetIndex()));
     }
 
@@ -137,7 +158,11 @@ final class FairCycleBuilder {
         for (int successorIndex = 0; successorIndex < successorCount; successorIndex++) {
             int targetIndex = successorBuffer.targetIndex(successorIndex);
             if (targetIndex >= 0
-                    && fairComponentByState[targetIndex] == fairComponentByState[stateIndex]) {
+                    && fairComponentByState[targetIndex] == fairComponentByState[stateIndex]
+                    && !fairLoss.losesAnyOf(
+                            keptPackets,
+                            successorBuffer.fairnessEvent(successorIndex).step(),
+                            successorBuffer.loadedState())) {
                 edges.add(
                         new StateGraphEdge(
                                 stateIndex, successorBuffer.event(successorIndex), targetIndex));

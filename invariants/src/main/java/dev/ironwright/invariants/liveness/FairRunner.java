@@ -43,7 +43,8 @@ final class FairRunner {
         LONG(32, 0),
         /// Continues for much longer if the steps are cheap.
         PATIENT(32, 50_000),
-        /// Helps states to repeat: it drops leftover packets, and restarts no timer.
+        /// Helps states to repeat: it drops leftover packets as far as [FairLoss] allows, and
+        /// restarts no timer.
         LOOP(32, 0);
 
         final int periodsPerHost;
@@ -80,6 +81,7 @@ final class FairRunner {
     private final SplittableRandom random;
     private final FixedTuples enumerator;
     private final FairnessLimit fairnessLimit;
+    private final FairLoss fairLoss;
     private final Map<List<Object>, FixedTuple> tuples = new HashMap<>();
     private final Map<FixedTuple, String> assumptionNames = new LinkedHashMap<>();
     private FairnessConditions fairness;
@@ -97,6 +99,7 @@ final class FairRunner {
                     .forEach(it -> assumptionNames.put(it, assumption.name()));
         }
         fairnessLimit = FairnessLimit.of(tables, assumptions);
+        fairLoss = new FairLoss(tables, tables.instance().setup().fairness(), fairnessLimit);
         fairness = new FairnessConditions(tables.instance().setup().fairness(), fairnessLimit);
     }
 
@@ -187,7 +190,7 @@ final class FairRunner {
         if (kind == Kind.LOOP) {
             scheduler.timers().beginPeriod();
             if (isQuiet) {
-                scheduler.dropPackets(path);
+                scheduler.dropPackets(path, it -> !fairLoss.restricts(it, path.lastState()));
             }
         }
         scheduler.expireTimer(path, isFair);

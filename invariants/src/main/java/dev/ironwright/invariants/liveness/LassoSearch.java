@@ -13,6 +13,7 @@ final class LassoSearch {
     private final StateGraph stateGraph;
     private final SuccessorBuffer successorBuffer;
     private final FairnessConditions fairnessConditions;
+    private final FairLoss fairLoss;
     private final CycleAssumptions assumptions;
 
     /// @param fairnessAssumptions the fairness assumptions
@@ -29,6 +30,11 @@ final class LassoSearch {
         successorBuffer = new SuccessorBuffer(stateGraph);
         fairnessConditions =
                 new FairnessConditions(fairnessAssumptions, assumptions.fairnessLimit());
+        fairLoss =
+                new FairLoss(
+                        stateGraph.transitionTables(),
+                        fairnessAssumptions,
+                        assumptions.fairnessLimit());
     }
 
     /// A liveness counterexample and the index of the state in which its cycle begins.
@@ -43,7 +49,8 @@ final class LassoSearch {
         }
         var violationRegion = new ViolationRegion(stateGraph, successorBuffer, violationPattern);
         var regionStates = violationRegion.orderedStates();
-        var fairComponentByState = fairComponentsIn(regionStates, violationPattern);
+        var finder = newFinder();
+        var fairComponentByState = fairComponentsIn(finder, regionStates, violationPattern);
         for (int stateIndex : regionStates) {
             if (fairComponentByState[stateIndex] != 0) {
                 stateGraph.requirePaths();
@@ -51,12 +58,14 @@ final class LassoSearch {
                         new FairCycleBuilder(
                                         successorBuffer,
                                         fairnessConditions,
+                                        fairLoss,
+                                        finder.keptPacketsOf(fairComponentByState[stateIndex]),
                                         fairComponentByState,
                                         violationPattern.acceptingStates())
                                 .fairCycleThrough(stateIndex);
                 var lasso =
                         new LassoTraceBuilder(stateGraph, successorBuffer, fairnessConditions)
-                                .buildLasso(violationRegion.pathTo(stateIndex), cycle);
+                                .buildLasso(violationRegion.pathTo(stateIndex), cycle, fairLoss);
                 return Optional.of(new FoundLasso(lasso, stateIndex));
             }
         }
@@ -68,16 +77,20 @@ final class LassoSearch {
     /// @throws LivenessLimits.LimitReachedException if a limit is reached
     boolean hasLasso(ViolationPattern pattern) {
         var region = new ViolationRegion(stateGraph, successorBuffer, pattern);
-        return Arrays.stream(fairComponentsIn(region.orderedStates(), pattern))
+        return Arrays.stream(fairComponentsIn(newFinder(), region.orderedStates(), pattern))
                 .anyMatch(component -> component != 0);
     }
 
-    private int[] fairComponentsIn(int[] regionStates, ViolationPattern pattern) {
+    private FairSccFinder newFinder() {
+        return new FairSccFinder(successorBuffer, fairnessConditions, fairLoss, stateGraph.size());
+    }
+
+    private int[] fairComponentsIn(
+            FairSccFinder finder, int[] regionStates, ViolationPattern pattern) {
         var cycleStates =
                 assumptions.equals(CycleAssumptions.NONE)
                         ? regionStates
                         : Arrays.stream(regionStates).filter(assumptions.holdIn()).toArray();
-        return new FairSccFinder(successorBuffer, fairnessConditions, stateGraph.size())
-                .findFairComponents(cycleStates, pattern.acceptingStates());
+        return finder.findFairComponents(cycleStates, pattern.acceptingStates());
     }
 }

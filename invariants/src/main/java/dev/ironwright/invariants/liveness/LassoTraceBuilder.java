@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Converts paths in the state graph into traces and lassos, and records how a cycle satisfies
@@ -38,13 +39,17 @@ final class LassoTraceBuilder {
     /// Builds a lasso from a stem and a cycle.
     ///
     /// @param stemStates the states from an initial state to the start of the cycle
-    Lasso buildLasso(List<Integer> stemStates, List<StateGraphEdge> cycle) {
+    Lasso buildLasso(List<Integer> stemStates, List<StateGraphEdge> cycle, FairLoss fairLoss) {
         var trace = buildTrace(stemStates, cycle);
         int loopStartIndex = trace.length() - 1 - cycle.size();
-        return new Lasso(
-                trace,
-                loopStartIndex,
-                fairnessEvidence(stemStates.getLast(), loopStartIndex, cycle));
+        var duties = new ArrayList<>(fairnessEvidence(stemStates.getLast(), loopStartIndex, cycle));
+        var receipts = Values.map(cycle, edge -> FairLoss.receivedBy(edge.event().step()));
+        for (var packet : fairLoss.tallyOf(cycle, stateGraph).lost()) {
+            int position = receipts.indexOf(Optional.of(packet));
+            duties.add(new Duty(FairLoss.label(packet), Met.TAKEN, loopStartIndex + position + 1));
+        }
+        duties.sort(Comparator.comparing(Duty::condition));
+        return new Lasso(trace, loopStartIndex, duties);
     }
 
     /// Returns the trace through the given states, followed by the given steps. It begins with
@@ -100,7 +105,6 @@ final class LassoTraceBuilder {
                 evidenceList.add(evidence);
             }
         }
-        evidenceList.sort(Comparator.comparing(Duty::condition));
         return evidenceList;
     }
 

@@ -239,6 +239,9 @@ final class LivenessClaimDecider {
         var successorBuffer = new SuccessorBuffer(stateGraph);
         var ineffectiveIndices =
                 new ArrayList<>(IntStream.range(0, fairnessAssumptions.size()).boxed().toList());
+        if (stateGraph.transitionTables().instance().setup().network().loses()) {
+            ineffectiveIndices.removeIf(i -> fairnessAssumptions.get(i).equals(Fairness.LOSS));
+        }
         for (int stateIndex = 0;
                 stateIndex < stateGraph.size() && !ineffectiveIndices.isEmpty();
                 stateIndex++) {

@@ -10,7 +10,6 @@ import dev.ironwright.explorer.internal.trace.PathBuilder.StatePath;
 import dev.ironwright.explorer.rows.Event;
 import dev.ironwright.explorer.tables.Arrival;
 import dev.ironwright.explorer.tables.Tables;
-import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Trigger;
 
 import org.jspecify.annotations.Nullable;
@@ -89,7 +88,9 @@ final class PeriodScheduler {
                 event -> {
                     // Packets that cannot arrive would keep states from repeating.
                     if (event.step() instanceof Step.Drop drop) {
-                        return canArrive(drop.packet(), path.lastState()) ? NEVER : -1;
+                        return FairLoss.canArrive(tables, drop.packet(), path.lastState())
+                                ? NEVER
+                                : -1;
                     }
                     var trigger = timers.triggerOf(event);
                     if (!isAllowed.test(event)
@@ -105,16 +106,6 @@ final class PeriodScheduler {
             timers.restartAfter(path.events().getLast());
         }
         return false;
-    }
-
-    private boolean canArrive(Packet<?> packet, int[] state) {
-        if (!tables.hasEnvironment()) {
-            return true;
-        }
-        var conditions = tables.environments().at(state[tables.environmentSlot()]);
-        int receiver = tables.instance().indexOf(packet.destination());
-        return conditions.isUp(receiver)
-                && conditions.connects(tables.instance().indexOf(packet.source()), receiver);
     }
 
     /// Counts the step to [#successor], and returns false if it must wait for the next period.
@@ -156,15 +147,24 @@ final class PeriodScheduler {
     /// Takes a random step of a kind, and returns false if there is none.
     @CanIgnoreReturnValue
     boolean takeAny(StatePath path, Class<? extends Step> kind) {
+        return takeAny(path, kind::isInstance);
+    }
+
+    private boolean takeAny(StatePath path, Predicate<Step> isAllowed) {
         return takeFirst(
-                path, it -> kind.isInstance(it.step()) ? random.nextDouble() : NEVER, _ -> true);
+                path, it -> isAllowed.test(it.step()) ? random.nextDouble() : NEVER, _ -> true);
     }
 
     /// Drops all packets that the network may drop.
     void dropPackets(StatePath path) {
+        dropPackets(path, _ -> true);
+    }
+
+    /// Takes the allowed losses until none is left.
+    void dropPackets(StatePath path, Predicate<Step.Drop> isAllowed) {
         boolean hasDropped = tables.instance().setup().network().consumes();
         while (hasDropped) {
-            hasDropped = takeAny(path, Step.Drop.class);
+            hasDropped = takeAny(path, it -> it instanceof Step.Drop drop && isAllowed.test(drop));
         }
     }
 

@@ -13,6 +13,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.invariants.liveness.RandomTokenProtocol.Bounds;
 import dev.ironwright.invariants.liveness.RandomTokenProtocol.Host;
+import dev.ironwright.invariants.liveness.RandomTokenProtocol.Resending;
 import dev.ironwright.protocols.*;
 import dev.ironwright.protocols.AlwaysEventually;
 import dev.ironwright.protocols.Assumed;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// Compares the liveness checker with the reference on random protocols whose claims rest on
 /// random assumptions.
@@ -137,7 +139,23 @@ class RandomAssumptionsTest {
 
     @Test
     void verdictMatchesReference() {
-        Sweeps.forEach(Sweeps.range(0, 8), seed -> new Comparison(seed).compare());
+        Sweeps.forEach(Sweeps.range(0, 8), seed -> new Comparison(new Bounds(seed)).compare());
+    }
+
+    @Test
+    void verdictMatchesReferenceUnderFairLoss() {
+        compareUnderFairLoss(Sweeps.range(0, 4));
+    }
+
+    @Tag("integration")
+    @Test
+    void verdictMatchesReferenceUnderFairLossOnMoreProtocols() {
+        compareUnderFairLoss(Sweeps.range(4, 60));
+    }
+
+    private static void compareUnderFairLoss(LongStream seeds) {
+        Sweeps.forEach(
+                seeds, seed -> new Comparison(new Bounds(seed, Resending.FAIR_LOSS)).compare());
     }
 
     @Tag("integration")
@@ -145,7 +163,8 @@ class RandomAssumptionsTest {
     void verdictMatchesReferenceWhereAssumptionsMatter() {
         var seen = new TreeSet<String>();
         Sweeps.forEach(
-                Sweeps.anchoredRange(0, 200), seed -> seen.addAll(new Comparison(seed).compare()));
+                Sweeps.anchoredRange(0, 200),
+                seed -> seen.addAll(new Comparison(new Bounds(seed)).compare()));
         assertEquals(
                 List.of(
                         "holds FOUND",
@@ -168,8 +187,8 @@ class RandomAssumptionsTest {
         private final ReferenceLivenessGraph withoutStops;
         private final Set<String> seen = new TreeSet<>();
 
-        Comparison(long seed) {
-            bounds = new Bounds(seed);
+        Comparison(Bounds bounds) {
+            this.bounds = bounds;
             instance = MODEL.within(bounds);
             graph =
                     new ReferenceLivenessGraph(
@@ -270,10 +289,16 @@ class RandomAssumptionsTest {
         }
 
         private boolean isStopped(Step step) {
+            if (step instanceof Step.Drop it) {
+                return !new Running(bounds).runs(it.packet().destination());
+            }
             return step instanceof Step.Taken it && !new Running(bounds).runs(it.host());
         }
 
         private boolean isLost(Step step) {
+            if (step instanceof Step.Drop it) {
+                return !new Delivering(bounds).delivers(it.packet());
+            }
             return step instanceof Step.Taken it
                     && !it.received().stream().allMatch(new Delivering(bounds)::delivers);
         }

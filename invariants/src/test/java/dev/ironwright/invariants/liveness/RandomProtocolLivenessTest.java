@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.explorer.Control;
 import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Lasso;
 import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Progress;
 import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.invariants.liveness.ProofLinkReport.FlawKind;
+import dev.ironwright.invariants.liveness.RandomTokenProtocol.Resending;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.Chain;
 import dev.ironwright.protocols.Fairness;
@@ -61,10 +63,38 @@ class RandomProtocolLivenessTest {
         Sweeps.forEach(Sweeps.share(17, 3000).parallel(), RandomProtocolLivenessTest::run);
     }
 
+    @Tag("integration")
+    @Test
+    void verdictMatchesReferenceWhereFairLossMatters() {
+        var seen = new TreeSet<String>();
+        Sweeps.forEach(Sweeps.anchoredRange(0, 40), seed -> seen.addAll(runResending(seed)));
+        assertTrue(seen.containsAll(List.of("needs fair loss", "receives a lost packet")));
+    }
+
+    @Tag("long")
+    @Test
+    void verdictMatchesReferenceOnManyLossyProtocols() {
+        Sweeps.forEach(Sweeps.share(40, 2000).parallel(), RandomProtocolLivenessTest::runResending);
+    }
+
+    /// Compares a protocol that resends, with and without fair loss. Returns the outcomes that
+    /// occurred with it.
+    private static Set<String> runResending(long seed) {
+        var unfair = new Comparison(new RandomTokenProtocol.Bounds(seed, Resending.UNFAIR_LOSS));
+        var fair = new Comparison(new RandomTokenProtocol.Bounds(seed, Resending.FAIR_LOSS));
+        unfair.compare();
+        fair.compare();
+        assertTrue(unfair.violatedClaims.containsAll(fair.violatedClaims));
+        if (!unfair.violatedClaims.equals(fair.violatedClaims)) {
+            fair.seen.add("needs fair loss");
+        }
+        return fair.seen;
+    }
+
     /// Compares the liveness checker with the reference on one random protocol. Returns the
     /// names of the verdicts and proof errors that occurred.
     private static Set<String> run(long seed) {
-        var comparison = new Comparison(seed);
+        var comparison = new Comparison(new RandomTokenProtocol.Bounds(seed));
         comparison.compare();
         return comparison.seen;
     }
@@ -76,9 +106,10 @@ class RandomProtocolLivenessTest {
         private final Instance instance;
         private final ReferenceLivenessGraph graph;
         private final Set<String> seen = new TreeSet<>();
+        private final Set<String> violatedClaims = new TreeSet<>();
 
-        Comparison(long seed) {
-            bounds = new RandomTokenProtocol.Bounds(seed);
+        Comparison(RandomTokenProtocol.Bounds bounds) {
+            this.bounds = bounds;
             instance = Model.of(RandomTokenProtocol.class).within(bounds);
             graph =
                     new ReferenceLivenessGraph(
@@ -101,9 +132,25 @@ class RandomProtocolLivenessTest {
                         !(claim.verdict() instanceof LivenessVerdict.Violated),
                         () -> claim.claimName() + " " + this);
                 seen.add(claim.claimName() + (holds(claim.claimName()) ? "" : "-not"));
+                if (claim.verdict() instanceof LivenessVerdict.Violated(var _, var lasso)) {
+                    violatedClaims.add(claim.claimName());
+                    assertTrue(graph.isFairLasso(lasso), () -> claim.claimName() + " " + this);
+                    assertReceiptsAreShown(lasso);
+                }
                 claim.chainReports().forEach(this::compare);
             }
             assertEquals(6, found.claimResults().size());
+        }
+
+        private void assertReceiptsAreShown(Lasso lasso) {
+            for (var duty : lasso.duties()) {
+                if (duty.condition().startsWith("receipt after")) {
+                    var step =
+                            (Step.Taken) lasso.trace().transitions().get(duty.state() - 1).step();
+                    assertEquals(FairLoss.label(step.received().orElseThrow()), duty.condition());
+                    seen.add("receives a lost packet");
+                }
+            }
         }
 
         private boolean holds(String claim) {

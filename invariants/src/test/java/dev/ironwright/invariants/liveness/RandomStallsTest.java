@@ -9,6 +9,7 @@ import dev.ironwright.explorer.Plan;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.invariants.fixtures.Sweeps;
 import dev.ironwright.invariants.fixtures.TraceValidator;
+import dev.ironwright.invariants.liveness.RandomTokenProtocol.Resending;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Model;
 
@@ -41,6 +42,19 @@ class RandomStallsTest {
                 "Answers Arrives Begins Goes Leads Recurs Repeats Rests Settles Visits holds"
                         + " partial",
                 String.join(" ", seen));
+    }
+
+    @Tag("integration")
+    @Test
+    void everyLassoIsRealUnderFairLoss() {
+        Sweeps.forEach(
+                Sweeps.anchoredRange(0, 15),
+                seed -> {
+                    var bounds = new RandomTokenProtocol.Bounds(seed, Resending.FAIR_LOSS);
+                    compare(Model.of(RandomTokenProtocol.class).within(bounds), seed);
+                    compare(RandomAssumptionsTest.MODEL.within(bounds), seed);
+                });
+        assertTrue(seen.containsAll(List.of("Answers", "Leads", "holds", "partial")));
     }
 
     @Tag("long")

@@ -8,11 +8,27 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /// A random test model in which two hosts exchange tokens under random fairness assumptions.
-/// The number of tokens never grows, so the state space is finite.
+/// Either the number of tokens never grows or the channels have a capacity, so the state space
+/// is finite.
 public final class RandomTokenProtocol implements Protocol<RandomTokenProtocol.Bounds> {
 
+    /// Whether host 0 keeps sending new tokens over a lossy network, and whether loss is fair.
+    public enum Resending {
+        NEVER,
+        UNFAIR_LOSS,
+        FAIR_LOSS
+    }
+
     /// The seed determines the steps, the fairness conditions and the claims.
-    public record Bounds(@Default("0") long seed) {
+    public record Bounds(@Default("0") long seed, @Default("NEVER") Resending resending) {
+
+        Bounds(long seed) {
+            this(seed, Resending.NEVER);
+        }
+
+        boolean resends() {
+            return resending != Resending.NEVER;
+        }
 
         SplittableRandom randomFor(Object... key) {
             return new SplittableRandom(31 * seed + Arrays.toString(key).hashCode());
@@ -24,6 +40,9 @@ public final class RandomTokenProtocol implements Protocol<RandomTokenProtocol.B
         }
 
         Network network() {
+            if (resends()) {
+                return oneIn(3, "ordered") ? Network.ORDERED_LOSSY : Network.UNORDERED_LOSSY;
+            }
             var all = Network.values();
             return all[randomFor("network").nextInt(all.length)];
         }
@@ -52,13 +71,30 @@ public final class RandomTokenProtocol implements Protocol<RandomTokenProtocol.B
                 bounds.oneIn(5, "now")
                         ? setup.stronglyFairWhen(Take.class, (_, h) -> h.n != 1)
                         : setup;
-        setup = bounds.oneIn(2, "delivery") ? setup.fairDelivery() : setup;
-        return bounds.oneIn(6, "rounds") ? setup.roundRobin() : setup;
+        boolean isDeliveryFair =
+                bounds.resends() ? !bounds.oneIn(6, "delivery") : bounds.oneIn(2, "delivery");
+        setup = isDeliveryFair ? setup.fairDelivery() : setup;
+        setup = bounds.oneIn(6, "rounds") ? setup.roundRobin() : setup;
+        return bounds.resends() ? withResending(bounds, setup) : setup;
+    }
+
+    private static Setup withResending(Bounds bounds, Setup setup) {
+        var faults =
+                switch (bounds.randomFor("faults").nextInt(8)) {
+                    case 0 -> new Faults().crashes(Host.class, 1, it -> it);
+                    case 1 -> new Faults().partitions(1);
+                    default -> new Faults();
+                };
+        var limited =
+                setup.faults(faults)
+                        .capacity(faults.happen() || bounds.oneIn(3, "narrow") ? 1 : 2)
+                        .weaklyFair(Change.class);
+        return bounds.resending == Resending.FAIR_LOSS ? limited.fairLoss() : limited;
     }
 
     private static Outcome<Host> start(Bounds bounds, Local at) {
         var start = Outcome.to(new Host(0));
-        return bounds.oneIn(3, "empty", at.self())
+        return bounds.resends() || bounds.oneIn(3, "empty", at.self())
                 ? start
                 : start.send(at.next(), new Token(bounds.randomFor("token").nextInt(2)));
     }
@@ -77,11 +113,18 @@ public final class RandomTokenProtocol implements Protocol<RandomTokenProtocol.B
         return Outcome.to(new Host(random.nextInt(3)));
     }
 
-    /// Moves to a random state, which may be the current one.
+    /// Moves to a random state, which may be the current one. With resending, the hosts cycle
+    /// instead, and host 1 omits the state to which a receipt leads.
     record Change(Bounds bounds) implements HostAction<Host> {
         @Override
         public Outcome<Host> step(Host self, Local at) {
             var random = bounds.randomFor("change", self, at.self());
+            if (bounds.resends()) {
+                return at.index() == 0
+                        ? to(new Host((self.n + 1) % 3))
+                                .send(at.next(), new Token(random.nextInt(2)))
+                        : to(new Host(self.n == 0 ? 1 : 0));
+            }
             return random.nextInt(2) == 0 ? skip("thrown") : move(random);
         }
     }
@@ -91,7 +134,7 @@ public final class RandomTokenProtocol implements Protocol<RandomTokenProtocol.B
         @Override
         public Outcome<Host> step(Host self, Local at) {
             var random = bounds.randomFor("choose", self, flag);
-            if (random.nextInt(3) > 0) return skip("thrown");
+            if (random.nextInt(bounds.resends() ? 9 : 3) > 0) return skip("thrown");
             return oneOf(List.of(move(random), move(random)));
         }
     }
@@ -101,6 +144,9 @@ public final class RandomTokenProtocol implements Protocol<RandomTokenProtocol.B
         @Override
         public Outcome<Host> step(Host self, Packet<Token> in, Local at) {
             var random = bounds.randomFor("take", self, in);
+            if (bounds.resends()) {
+                return random.nextBoolean() ? skip("is busy") : to(new Host(2));
+            }
             var token = new Token(random.nextInt(2));
             return switch (random.nextInt(5)) {
                 case 0 -> skip("thrown");

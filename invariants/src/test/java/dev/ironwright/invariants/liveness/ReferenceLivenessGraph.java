@@ -6,6 +6,7 @@ import dev.ironwright.explorer.Step;
 import dev.ironwright.explorer.search.SuccessorGenerator;
 import dev.ironwright.protocols.Fairness;
 import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 final class ReferenceLivenessGraph {
 
     private final List<Fairness> fairness;
+    private final boolean hasFairLoss;
     private final Predicate<Step> isExempt;
     private final int initialStateCount;
     private final List<GlobalState> states = new ArrayList<>();
@@ -42,11 +44,13 @@ final class ReferenceLivenessGraph {
         this(instance, admitted, _ -> false);
     }
 
-    /// @param isExempt selects the steps that enable no fairness condition
+    /// @param isExempt selects the steps that enable no fairness condition, and the losses
+    ///     that fair loss ignores
     ReferenceLivenessGraph(
             Instance instance, Predicate<GlobalState> admitted, Predicate<Step> isExempt) {
         this.isExempt = isExempt;
         fairness = instance.setup().fairness();
+        hasFairLoss = fairness.contains(Fairness.LOSS) && instance.setup().network().loses();
         var stepper = new SuccessorGenerator(instance);
         stepper.initialStates().forEach(state -> indexOrAdd(state, admitted));
         initialStateCount = states.size();
@@ -124,7 +128,10 @@ final class ReferenceLivenessGraph {
             taken.addAll(i < lasso.loop() ? Set.of() : conditions(edge));
         }
         var loop = path.subList(lasso.loop(), path.size());
+        var loopSteps =
+                lasso.trace().transitions().stream().skip(lasso.loop()).map(it -> it.step());
         return isInitial(path.getFirst())
+                && unfairlyLostPacket(loop, loopSteps.toList()).isEmpty()
                 && loop.getFirst().equals(loop.getLast())
                 && loop.stream()
                         .flatMap(state -> enabled(state).stream())
@@ -183,13 +190,61 @@ final class ReferenceLivenessGraph {
         sometimesEnabled.removeAll(taken);
         sometimesEnabled.removeIf(condition -> !condition.strong);
         if (!alwaysEnabled.isEmpty() || sometimesEnabled.isEmpty()) {
-            return alwaysEnabled.isEmpty();
+            return alwaysEnabled.isEmpty() && satisfiesFairLoss(component, recurring);
         }
         var rest = (BitSet) component.clone();
         component.stream()
                 .filter(state -> enabled(state).stream().anyMatch(sometimesEnabled::contains))
                 .forEach(rest::clear);
         return hasFairCycleWithin(rest, recurring);
+    }
+
+    /// Unlike the checker, this removes no edges: a packet that the component never receives
+    /// must be in flight in all states of a cycle, or in none.
+    private boolean satisfiesFairLoss(BitSet component, IntPredicate recurring) {
+        var members = component.stream().boxed().toList();
+        var steps =
+                members.stream()
+                        .flatMap(state -> edges(state).stream())
+                        .filter(edge -> edge.to >= 0 && component.get(edge.to))
+                        .map(NumberedStep::step)
+                        .toList();
+        var packet = unfairlyLostPacket(members, steps);
+        if (packet.isEmpty()) {
+            return true;
+        }
+        var with = new BitSet();
+        var without = new BitSet();
+        members.forEach(it -> (isInFlight(packet.get(), it) ? with : without).set(it));
+        return hasFairCycleWithin(with, recurring) || hasFairCycleWithin(without, recurring);
+    }
+
+    /// Returns a packet that is in flight in only some states of a cycle, and is never received.
+    /// Faults have budgets, so all those states have the same crashed hosts and partition.
+    private Optional<Packet<?>> unfairlyLostPacket(List<Integer> cycle, List<Step> steps) {
+        if (!hasFairLoss) {
+            return Optional.empty();
+        }
+        var packets = new HashSet<Packet<?>>();
+        cycle.forEach(state -> packets.addAll(states.get(state).network()));
+        for (var step : steps) {
+            if (step instanceof Step.Taken taken) {
+                taken.received().ifPresent(packets::remove);
+            }
+        }
+        packets.removeIf(it -> isExempt.test(new Step.Drop(it, 0)));
+        packets.removeIf(it -> cycle.stream().allMatch(state -> isInFlight(it, state)));
+        states.get(cycle.getFirst())
+                .environment()
+                .ifPresent(faults ->
+                        packets.removeIf(it ->
+                                !faults.isUp(it.destination())
+                                        || !faults.connects(it.source(), it.destination())));
+        return packets.stream().findAny();
+    }
+
+    private boolean isInFlight(Packet<?> packet, int state) {
+        return states.get(state).network().contains(packet);
     }
 
     private Set<FairnessCondition> enabled(int state) {
