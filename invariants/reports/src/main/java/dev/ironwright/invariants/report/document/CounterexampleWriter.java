@@ -7,6 +7,7 @@ import dev.ironwright.explorer.Report;
 import dev.ironwright.explorer.Trace;
 import dev.ironwright.explorer.Verdict;
 import dev.ironwright.explorer.search.SuccessorGenerator;
+import dev.ironwright.invariants.liveness.ExecutionChecker;
 import dev.ironwright.invariants.liveness.GoalObstacle;
 import dev.ironwright.invariants.liveness.Stall;
 import dev.ironwright.invariants.report.AssumptionText;
@@ -16,6 +17,7 @@ import dev.ironwright.invariants.report.TextFormat;
 import dev.ironwright.invariants.report.TraceEvent;
 import dev.ironwright.invariants.report.TraceTree;
 import dev.ironwright.invariants.report.ValueText;
+import dev.ironwright.protocols.Fairness;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.loader.Sources;
 import dev.ironwright.protocols.model.ClaimType;
@@ -116,6 +118,26 @@ public record CounterexampleWriter(Instance instance, Sources sources, DocumentB
                         "Counterexample that " + trace.detail(), instance, trace));
         trace.stall().ifPresent(it -> new StallWriter(instance, out).addCause(lasso.trace(), it));
         instance.model().claim(claimName).ifPresent(this::addSatisfiedAssumptions);
+        addFairness(lasso);
+        instance.model().claim(claimName).ifPresent(it -> addLossHint(lasso, it));
+    }
+
+    /// Mentions `fairLoss` if it would exclude the lasso.
+    private void addLossHint(Lasso lasso, ClaimType claim) {
+        var setup = instance.setup();
+        if (setup.network().loses()
+                && setup.fairness().contains(new Fairness.Delivery())
+                && !setup.fairness().contains(Fairness.LOSS)) {
+            new ExecutionChecker(instance)
+                    .unfairlyLostPacket(lasso, claim)
+                    .ifPresent(it ->
+                            out.addText(
+                                    "The loop keeps losing %s and never receives it, which fairLoss() in the setup rules out."
+                                            .formatted(ValueText.of(it))));
+        }
+    }
+
+    private void addFairness(Lasso lasso) {
         if (lasso.duties().isEmpty()) {
             out.addText(
                     "This behaviour is allowed, because no fairness condition"
