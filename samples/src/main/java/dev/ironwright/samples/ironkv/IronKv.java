@@ -53,7 +53,7 @@ public final class IronKv
             setup = setup.symmetric(Client.class);
         }
         return bounds.lossy()
-                ? setup.over(Network.UNORDERED_LOSSY).roundRobin().fairDelivery()
+                ? setup.over(Network.UNORDERED_LOSSY).roundRobin().fairDelivery().fairLoss()
                 : setup.over(Network.UNORDERED_DUPLICATING);
     }
 }
