@@ -6,6 +6,8 @@ import static dev.ironwright.invariants.prover.logic.Terms.or;
 import static dev.ironwright.invariants.prover.validation.CompiledFairness.identityOf;
 import static dev.ironwright.invariants.prover.validation.CompiledFairness.subjectOf;
 
+import com.google.common.collect.Maps;
+
 import dev.ironwright.explorer.GlobalState;
 import dev.ironwright.invariants.prover.library.Links;
 import dev.ironwright.invariants.prover.library.Outcomes.Certainty;
@@ -117,6 +119,9 @@ public final class LivenessValidator {
                 Samples.thinned(
                         size.sampler().reachedStates(),
                         size.isLarge() ? LARGE_STATE_COUNT : samples.shareOf(SMALL_STATE_COUNT));
+        // Encoding a state takes longer than comparing one tuple in it.
+        var encodings =
+                Maps.toMap(states, it -> samples.interpret(size, new Aggregates(), Map.of("", it)));
         for (var claim :
                 Values.filter(
                         claims,
@@ -130,12 +135,10 @@ public final class LivenessValidator {
             for (var tuple :
                     Samples.thinned(size.sampler().tuplesOf(claim.type()), SUBJECTS_PER_STATE)
                             .reversed()) {
-                states.forEach(state ->
-                        notingErrors(
-                                size,
-                                () ->
-                                        new Comparison(size, state, state)
-                                                .compareClaim(claim, tuple.apply(state))));
+                encodings.forEach((state, encoding) -> {
+                    var comparison = new Comparison(size, state, encoding.withSameStates());
+                    notingErrors(size, () -> comparison.compareClaim(claim, tuple.apply(state)));
+                });
             }
         }
         for (var state : states) {
@@ -193,14 +196,20 @@ public final class LivenessValidator {
         private final SampledConstants constants;
 
         Comparison(SampledSize size, GlobalState state, GlobalState nextState) {
-            this.size = size;
-            this.state = state;
-            compiled = new CompiledFairness(size.size().instance().setup().fairness(), state);
-            calls =
+            this(
+                    size,
+                    state,
                     samples.interpret(
                             size,
                             new Aggregates(),
-                            Map.of("", state, Samples.SUCCESSOR_PREFIX, nextState));
+                            Map.of("", state, Samples.SUCCESSOR_PREFIX, nextState)));
+        }
+
+        Comparison(SampledSize size, GlobalState state, RealCalls calls) {
+            this.calls = calls;
+            this.size = size;
+            this.state = state;
+            compiled = new CompiledFairness(size.size().instance().setup().fairness(), state);
             constants = new SampledConstants(calls);
         }
 

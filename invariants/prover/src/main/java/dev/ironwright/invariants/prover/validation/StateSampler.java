@@ -35,6 +35,7 @@ import dev.ironwright.protocols.model.StepLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -401,9 +402,11 @@ final class StateSampler {
 
     /// Returns a function for each tuple of a liveness claim, which gives the claim's record in a state.
     List<Function<GlobalState, Claim>> tuplesOf(ClaimType claim) {
+        // Encoding a state takes longer than building a tuple, and all tuples share it.
+        var vectors = new IdentityHashMap<GlobalState, int[]>();
         return Values.map(
                 new FixedTuples(tables).of(claim, () -> (_, _) -> 0),
-                tuple -> state -> tuple.at(codec.encode(state)));
+                tuple -> state -> tuple.at(vectors.computeIfAbsent(state, codec::encode)));
     }
 
     /// Returns whether a claim holds at the end of a trace. A claim that throws does not hold.
