@@ -1,10 +1,31 @@
 package dev.ironwright.samples.ironrsl;
 
-import static dev.ironwright.samples.ironrsl.LivenessTerms.*;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.isLive;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.isLiveIndex;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.leads;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.max;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.quorumIsLive;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.someHasLeft;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.theClient;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.view;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.viewOf;
 
-import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.Assumed;
+import dev.ironwright.protocols.EventuallyAlways;
+import dev.ironwright.protocols.FairOnly;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
-import dev.ironwright.samples.ironrsl.RslMessage.*;
+import dev.ironwright.samples.ironrsl.RslMessage.AppStateRequest;
+import dev.ironwright.samples.ironrsl.RslMessage.Message1a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message1b;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
+import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
+import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
+import dev.ironwright.samples.ironrsl.RslMessage.StartingPhase2;
 
 import java.util.stream.IntStream;
 
@@ -36,14 +57,18 @@ interface LivenessAssumptions {
             boolean isFromLive = isLive(packet.source());
             return switch (packet.message()) {
                 case MessageRequest _, MessageReply _ -> true;
-                case Message1a it -> isFromLive && it.bal().equals(view());
-                case Message1b it -> isFromLive && it.bal().equals(view());
-                case Message2a it -> isFromLive && it.bal().equals(view());
-                case Message2b it -> isFromLive && it.bal().equals(view());
-                case StartingPhase2 it -> isFromLive && it.bal().equals(view());
-                case AppStateRequest it -> isFromLive && it.bal().equals(view());
+                case Message1a it -> isFromLive && isDelivered(it.bal());
+                case Message1b it -> isFromLive && isDelivered(it.bal());
+                case Message2a it -> isFromLive && isDelivered(it.bal());
+                case Message2b it -> isFromLive && isDelivered(it.bal());
+                case StartingPhase2 it -> isFromLive && isDelivered(it.bal());
+                case AppStateRequest it -> isFromLive && isDelivered(it.bal());
                 default -> isFromLive;
             };
+        }
+
+        private static boolean isDelivered(Ballot bal) {
+            return bal.equals(view());
         }
     }
 

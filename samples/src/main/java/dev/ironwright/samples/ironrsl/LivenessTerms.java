@@ -1,9 +1,19 @@
 package dev.ironwright.samples.ironrsl;
 
-import dev.ironwright.protocols.*;
+import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.Hosts;
+import dev.ironwright.protocols.Opaque;
+import dev.ironwright.protocols.Packet;
+import dev.ironwright.protocols.Packets;
+import dev.ironwright.protocols.ProofOnly;
 import dev.ironwright.samples.ironrsl.IronRsl.Bounds;
 import dev.ironwright.samples.ironrsl.Proposer.Phase;
-import dev.ironwright.samples.ironrsl.RslMessage.*;
+import dev.ironwright.samples.ironrsl.RslMessage.Heartbeat;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
+import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
+import dev.ironwright.samples.ironrsl.RslMessage.MessageReply;
+import dev.ironwright.samples.ironrsl.RslMessage.MessageRequest;
 
 import java.util.List;
 
@@ -55,8 +65,12 @@ interface LivenessTerms {
         return replica.id().index() == view().proposerId();
     }
 
+    static Election election(At<Replica> replica) {
+        return replica.state().election();
+    }
+
     static Ballot viewOf(At<Replica> replica) {
-        return replica.state().election().currentView();
+        return election(replica).currentView();
     }
 
     static boolean hasLeft(At<Replica> replica) {
@@ -130,6 +144,15 @@ interface LivenessTerms {
                 && it.message().request().length() <= bounds.parameters().maxRequestSize();
     }
 
+    static boolean isSentTo(At<Replica> replica, Packets<MessageRequest> requests, Bounds bounds) {
+        return requests.stream().anyMatch(it -> isRequestTo(it, replica.id(), bounds));
+    }
+
+    static boolean isSentToAll(
+            Hosts<Replica> replicas, Packets<MessageRequest> requests, Bounds bounds) {
+        return replicas.stream().allMatch(it -> !isLive(it) || isSentTo(it, requests, bounds));
+    }
+
     /// A later request of the same client supersedes the request.
     static boolean isWanted(Request request) {
         return request.client().equals(theClient()) && request.seqno() >= seqno();
@@ -137,6 +160,10 @@ interface LivenessTerms {
 
     static boolean hasWanted(List<Request> requests) {
         return requests.stream().anyMatch(it -> isWanted(it));
+    }
+
+    static boolean isOverdue(At<Replica> replica) {
+        return hasWanted(election(replica).requestsReceivedPrevEpochs());
     }
 
     static boolean isProposed(Packets<Message2a> proposals) {
@@ -158,10 +185,13 @@ interface LivenessTerms {
     }
 
     static boolean knowsSuspicion(At<Replica> replica, At<Replica> suspector) {
-        return hasLeft(replica)
-                || viewOf(replica).equals(view())
-                        && replica.state()
-                                .election()
+        return knowsSuspicion(replica, suspector, view());
+    }
+
+    static boolean knowsSuspicion(At<Replica> replica, At<Replica> suspector, Ballot view) {
+        return view.isBefore(viewOf(replica))
+                || viewOf(replica).equals(view)
+                        && election(replica)
                                 .currentViewSuspectors()
                                 .contains(suspector.id().index());
     }
@@ -173,8 +203,13 @@ interface LivenessTerms {
     }
 
     static boolean isSuspicion(Packet<Heartbeat> it, At<Replica> source, At<Replica> destination) {
+        return isSuspicion(it, source, destination, view());
+    }
+
+    static boolean isSuspicion(
+            Packet<Heartbeat> it, At<Replica> source, At<Replica> destination, Ballot view) {
         var bal = it.message().bal();
         return goes(it, source, destination)
-                && (view().isBefore(bal) || bal.equals(view()) && it.message().suspicious());
+                && (view.isBefore(bal) || bal.equals(view) && it.message().suspicious());
     }
 }

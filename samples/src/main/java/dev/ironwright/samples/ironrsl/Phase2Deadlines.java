@@ -7,13 +7,11 @@ import static dev.ironwright.samples.ironrsl.LivenessTerms.hasWanted;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.isInPhase2;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.isLive;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.isProposed;
-import static dev.ironwright.samples.ironrsl.LivenessTerms.isUsable;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.isVote;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.logStart;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.nextSlot;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.proposer;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.view;
-import static dev.ironwright.samples.ironrsl.TimingTerms.isInOffice;
 import static dev.ironwright.samples.ironrsl.TimingTerms.maxDelay;
 import static dev.ironwright.samples.ironrsl.TimingTerms.maxPeriod;
 import static dev.ironwright.samples.ironrsl.TimingTerms.phase1End;
@@ -53,6 +51,7 @@ import dev.ironwright.samples.ironrsl.RslMessage.Message2a;
 import dev.ironwright.samples.ironrsl.RslMessage.Message2b;
 import dev.ironwright.samples.ironrsl.RslMessage.StartingPhase2;
 import dev.ironwright.samples.ironrsl.SchedulerActions.MaybeNominateValueAndSend2a;
+import dev.ironwright.samples.ironrsl.SlotTerms.InView;
 import dev.ironwright.samples.ironrsl.TimingTerms.LeaderDeadline;
 import dev.ironwright.samples.ironrsl.TimingTerms.Synchrony;
 
@@ -85,13 +84,6 @@ interface Phase2Deadlines {
         }
     }
 
-    static boolean beganAt(At<Replica> leader, long first, Packets<StartingPhase2> starts) {
-        var start = new StartingPhase2(view(), first);
-        return isInPhase2(leader)
-                && starts.stream()
-                        .anyMatch(it -> goes(it, leader, leader) && it.message().equals(start));
-    }
-
     static boolean hasCounted(At<Replica> leader, At<Replica> voter, long opn) {
         var learner = leader.state().learner();
         return hasDecided(leader, opn)
@@ -100,32 +92,13 @@ interface Phase2Deadlines {
                                 .anyMatch(it -> it.received2bMessageSenders().contains(voter.id()));
     }
 
-    /// A deadline of a leader whose phase 2 began at the slot `first`.
-    interface SlotDeadline extends LeaderDeadline {
-        long first();
+    /// A deadline for a slot that needs no truncation.
+    interface SlotDeadline extends InView, LeaderDeadline {
+        @Override
+        At<Replica> leader();
 
-        Packets<StartingPhase2> starts();
-
-        Packets<Message2a> proposals();
-
-        Hosts<Replica> replicas();
-
-        Bounds bounds();
-
-        /// The slot fits into the log, the request is overdue, and no earlier slot has it.
-        default boolean needs(long opn) {
-            return isInOffice(leader(), replicas(), bounds())
-                    && beganAt(leader(), first(), starts())
-                    && first() <= opn
-                    && opn < first() + bounds().parameters().maxLogLength()
-                    && isUsable(opn, bounds())
-                    && hasWanted(leader().state().election().requestsReceivedPrevEpochs())
-                    && proposals()
-                            .messages()
-                            .noneMatch(it ->
-                                    it.bal().equals(view())
-                                            && it.opn() < opn
-                                            && hasWanted(it.val().requests()));
+        default boolean needsWithinLog(long opn) {
+            return needs(opn) && opn < first() + bounds().parameters().maxLogLength();
         }
 
         /// Each slot may need one step to start the batch timer, and one to propose.
@@ -211,7 +184,7 @@ interface Phase2Deadlines {
             implements SlotDeadline {
         @Override
         public boolean pending() {
-            return needs(nextSlot(leader));
+            return needsWithinLog(nextSlot(leader));
         }
 
         @Override
@@ -246,7 +219,7 @@ interface Phase2Deadlines {
             implements SlotDeadline {
         @Override
         public boolean pending() {
-            return needs(opn)
+            return needsWithinLog(opn)
                     && isLive(other)
                     && proposals.stream().anyMatch(this::helps)
                     && votes.stream().noneMatch(it -> isVote(it, other, leader, opn));
@@ -292,7 +265,7 @@ interface Phase2Deadlines {
             implements SlotDeadline {
         @Override
         public boolean pending() {
-            return needs(opn)
+            return needsWithinLog(opn)
                     && isLive(other)
                     && votes.stream().anyMatch(this::helps)
                     && !hasCounted(leader, other, opn);
@@ -334,7 +307,7 @@ interface Phase2Deadlines {
             implements SlotDeadline {
         @Override
         public boolean pending() {
-            return needs(opn) && isLive(other) && !hasCounted(leader, other, opn);
+            return needsWithinLog(opn) && isLive(other) && !hasCounted(leader, other, opn);
         }
 
         @Override

@@ -2,18 +2,23 @@ package dev.ironwright.samples.ironrsl;
 
 import static dev.ironwright.samples.ironrsl.LivenessTerms.goes;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.isLive;
+import static dev.ironwright.samples.ironrsl.LivenessTerms.proposer;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.view;
 import static dev.ironwright.samples.ironrsl.LivenessTerms.viewOf;
 import static dev.ironwright.samples.ironrsl.TimingTerms.isInOffice;
+import static dev.ironwright.samples.ironrsl.TimingTerms.isWaiting;
 import static dev.ironwright.samples.ironrsl.TimingTerms.maxDelay;
 import static dev.ironwright.samples.ironrsl.TimingTerms.maxPeriod;
+import static dev.ironwright.samples.ironrsl.TimingTerms.now;
 import static dev.ironwright.samples.ironrsl.TimingTerms.timerStart;
 
 import dev.ironwright.protocols.Assumed;
 import dev.ironwright.protocols.At;
+import dev.ironwright.protocols.Deadline;
 import dev.ironwright.protocols.Environment;
 import dev.ironwright.protocols.EventuallyAlways;
 import dev.ironwright.protocols.Helpful;
+import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Hosts;
 import dev.ironwright.protocols.Invariant;
 import dev.ironwright.protocols.Packet;
@@ -29,7 +34,7 @@ import dev.ironwright.samples.ironrsl.SchedulerActions.MaybeSendHeartbeat;
 import dev.ironwright.samples.ironrsl.TimingTerms.LeaderDeadline;
 import dev.ironwright.samples.ironrsl.TimingTerms.Synchrony;
 
-/// The time bound within which a leader's heartbeat takes its view to the live replicas.
+/// The time bound within which a live replica's heartbeat takes its view to the others.
 @ProofOnly
 interface ViewDeadlines {
 
@@ -41,12 +46,26 @@ interface ViewDeadlines {
         }
     }
 
-    static boolean announces(Packet<Heartbeat> it, At<Replica> leader, At<Replica> replica) {
-        return goes(it, leader, replica) && it.message().bal().equals(view());
+    static boolean announces(Packet<Heartbeat> it, At<Replica> source, At<Replica> target) {
+        return goes(it, source, target) && it.message().bal().equals(view());
     }
 
-    static long heartbeatTime(At<Replica> leader, Bounds bounds) {
-        return timerStart(leader) + bounds.parameters().heartbeatPeriod();
+    static long heartbeatTime(At<Replica> source, Bounds bounds) {
+        return timerStart(source) + bounds.parameters().heartbeatPeriod();
+    }
+
+    static long spreadTime(Bounds bounds) {
+        return bounds.parameters().heartbeatPeriod() + maxPeriod() + maxDelay();
+    }
+
+    /// A deadline on the clock of the replica that announces the view.
+    interface SourceDeadline extends Deadline {
+        At<Replica> source();
+
+        @Override
+        default HostId clock() {
+            return source().id();
+        }
     }
 
     /// No replica is before the first view.
@@ -58,27 +77,39 @@ interface ViewDeadlines {
         }
     }
 
-    /// The first heartbeat of a view is due within one heartbeat period.
+    /// No timer is set further ahead than its length.
     @Proof(uses = {Synchrony.class, RegularHeartbeats.class})
+    record TimersAreNear(At<Replica> host, Environment time, Bounds bounds) implements Timed {
+        @Override
+        public boolean holds() {
+            long now = now(host, time);
+            return 0 <= now
+                    && timerStart(host) <= now
+                    && host.state().nextHeartbeatTime()
+                            <= now + bounds.parameters().heartbeatPeriod()
+                    && proposer(host).incompleteBatchTimer().stream()
+                            .allMatch(it -> it <= now + bounds.parameters().maxBatchDelay());
+        }
+    }
+
+    /// The first heartbeat of a view is due within one heartbeat period.
+    @Proof(uses = {Synchrony.class, RegularHeartbeats.class, TimersAreNear.class})
     record HeartbeatIsDueSoon(
-            At<Replica> leader,
-            At<Replica> replica,
+            At<Replica> source,
+            At<Replica> target,
             Packets<Heartbeat> heartbeats,
-            Hosts<Replica> replicas,
             Environment time,
             Bounds bounds)
             implements Timed {
         @Override
         public boolean holds() {
-            long next = leader.state().nextHeartbeatTime();
-            return next <= time.clock(leader.id()).tick() + bounds.parameters().heartbeatPeriod()
-                    && (!isInOffice(leader, replicas, bounds)
-                            || next <= heartbeatTime(leader, bounds)
-                            || heartbeats.stream().anyMatch(it -> announces(it, leader, replica)));
+            return !isWaiting(source, bounds)
+                    || source.state().nextHeartbeatTime() <= heartbeatTime(source, bounds)
+                    || heartbeats.stream().anyMatch(it -> announces(it, source, target));
         }
     }
 
-    /// The leader sends it.
+    /// The source sends it.
     @Proof(
             uses = {
                 Synchrony.class,
@@ -88,24 +119,23 @@ interface ViewDeadlines {
             })
     @Helpful(MaybeSendHeartbeat.class)
     record HeartbeatIsInTime(
-            At<Replica> leader,
-            At<Replica> replica,
+            At<Replica> source,
+            At<Replica> target,
             Packets<Heartbeat> heartbeats,
-            Hosts<Replica> replicas,
             Environment time,
             Bounds bounds)
-            implements LeaderDeadline {
+            implements SourceDeadline {
         @Override
         public boolean pending() {
-            return isInOffice(leader, replicas, bounds)
+            return isWaiting(source, bounds)
                     && new Ballot(1, 0).isBefore(view())
-                    && time.clock(leader.id()).tick() >= leader.state().nextHeartbeatTime()
-                    && heartbeats.stream().noneMatch(it -> announces(it, leader, replica));
+                    && now(source, time) >= source.state().nextHeartbeatTime()
+                    && heartbeats.stream().noneMatch(it -> announces(it, source, target));
         }
 
         @Override
         public long due() {
-            return heartbeatTime(leader, bounds) + maxPeriod();
+            return heartbeatTime(source, bounds) + maxPeriod();
         }
     }
 
@@ -118,43 +148,57 @@ interface ViewDeadlines {
                 HeartbeatIsInTime.class
             })
     record FollowsInTime(
-            At<Replica> leader,
-            At<Replica> replica,
+            At<Replica> source,
+            At<Replica> target,
             Packets<Heartbeat> heartbeats,
-            Hosts<Replica> replicas,
             Environment time,
             Bounds bounds)
-            implements LeaderDeadline {
+            implements SourceDeadline {
         @Override
         public boolean pending() {
-            return isInOffice(leader, replicas, bounds)
-                    && isLive(replica)
-                    && viewOf(replica).isBefore(view())
+            return isWaiting(source, bounds)
+                    && isLive(target)
+                    && viewOf(target).isBefore(view())
                     && heartbeats.stream().anyMatch(this::helps);
         }
 
         @Override
         public long due() {
-            return heartbeatTime(leader, bounds) + maxPeriod() + maxDelay();
+            return timerStart(source) + spreadTime(bounds);
         }
 
         @Helpful
         boolean helps(Packet<Heartbeat> it) {
-            return announces(it, leader, replica);
+            return announces(it, source, target);
+        }
+    }
+
+    /// These steps together.
+    @Proof(
+            uses = {
+                Synchrony.class,
+                ViewsStartAtTheFirst.class,
+                HeartbeatIsDueSoon.class,
+                HeartbeatIsInTime.class,
+                FollowsInTime.class
+            })
+    record EntersInTime(At<Replica> source, At<Replica> target, Environment time, Bounds bounds)
+            implements SourceDeadline {
+        @Override
+        public boolean pending() {
+            return isWaiting(source, bounds) && isLive(target) && viewOf(target).isBefore(view());
+        }
+
+        @Override
+        public long due() {
+            return timerStart(source) + spreadTime(bounds);
         }
     }
 
     /// Unless some replica leaves the view, every live replica enters it within a heartbeat
     /// period, a period and a delay of the start of its live leader's view timer.
     @Proof(
-            uses = {
-                Synchrony.class,
-                LiveQuorum.class,
-                ViewsStartAtTheFirst.class,
-                HeartbeatIsDueSoon.class,
-                HeartbeatIsInTime.class,
-                FollowsInTime.class
-            },
+            uses = {Synchrony.class, LiveQuorum.class, EntersInTime.class},
             set = {"scheduler=free", "fair=true"})
     record ViewSpreadsInTime(
             At<Replica> leader,
