@@ -13,12 +13,14 @@ final class ActionsByHost {
     /// @param clockTick the clock value that the actions read, or [ActionTicks#ANY_TICK]
     static int[][] actionIndexesByHost(Instance instance, Class<?> actionClass, int clockTick) {
         var actions = instance.actions();
+        int[] candidates =
+                IntStream.range(0, actions.size())
+                        .filter(i -> actionClass.isInstance(actions.get(i).action()))
+                        .filter(i -> ActionTicks.requiredTickOf(actions.get(i)) == clockTick)
+                        .toArray();
         return IntStream.range(0, instance.hosts().size())
                 .mapToObj(hostIndex ->
-                        IntStream.range(0, actions.size())
-                                .filter(i ->
-                                        ActionTicks.requiredTickOf(actions.get(i)) == clockTick)
-                                .filter(i -> actionClass.isInstance(actions.get(i).action()))
+                        IntStream.of(candidates)
                                 .filter(i ->
                                         InboxActions.appliesTo(actions.get(i), instance, hostIndex))
                                 .toArray())
