@@ -97,7 +97,7 @@ class IronRslTest {
 
     @Test
     void everySeededBugChangesAtMostFourLines() {
-        var bugs = variants().filter(variant -> !variant.isConfiguration()).toList();
+        var bugs = variants().filter(Variant::isSeededBug).toList();
         assertTrue(bugs.size() >= 10, bugs::toString);
         for (var bug : bugs) {
             long changedLines =
