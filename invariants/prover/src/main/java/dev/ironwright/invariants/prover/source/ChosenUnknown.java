@@ -1,6 +1,7 @@
 package dev.ironwright.invariants.prover.source;
 
 import com.google.common.primitives.Primitives;
+import com.google.common.reflect.TypeToken;
 import com.sun.source.tree.MethodInvocationTree;
 
 import dev.ironwright.protocols.Action;
@@ -12,6 +13,7 @@ import dev.ironwright.protocols.StepConstraint;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.Mistake;
 import dev.ironwright.protocols.model.MistakeException;
+import dev.ironwright.protocols.model.Records;
 
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,7 @@ import javax.lang.model.util.ElementFilter;
 public final class ChosenUnknown {
     private final SourceIndex sources;
     private final Class<?> lemma;
+    private final Class<?> bounds;
     private final List<ExecutableElement> domains;
     private final ExecutableElement method;
 
@@ -42,6 +45,7 @@ public final class ChosenUnknown {
     public ChosenUnknown(SourceIndex sources, Class<?> lemma, Class<?> bounds) {
         this.sources = sources;
         this.lemma = lemma;
+        this.bounds = bounds;
         var methodsOfBounds =
                 ElementFilter.methodsIn(sources.typeElementOf(bounds).getEnclosedElements());
         domains = Values.filter(methodsOfBounds, this::mayBeDomain);
@@ -103,17 +107,38 @@ public final class ChosenUnknown {
     /// Checks all code that can run without being called by a lemma: the setup, the bounds, the
     /// states, the actions and the constraints.
     public void requireAbsentFromProtocol() {
-        for (var type : sources.declaredTypes()) {
-            if (!type.getKind().isInterface() && !isLemma(sources.classOf(type))) {
+        for (var type : Values.filter(sources.declaredTypes(), it -> !it.getKind().isInterface())) {
+            if (isOnlyLemma(sources.classOf(type))) {
+                requireAbsentFromComponents(type);
+            } else {
                 requireAbsentFrom(type);
             }
         }
     }
 
-    private static boolean isLemma(Class<?> type) {
+    /// Another library interface, such as that of an action, lets methods run without a call
+    /// in the sources.
+    private boolean isOnlyLemma(Class<?> type) {
         return Claim.class.isAssignableFrom(type)
                 && !Constraint.class.isAssignableFrom(type)
-                && !StepConstraint.class.isAssignableFrom(type);
+                && !StepConstraint.class.isAssignableFrom(type)
+                && !isPartOfBounds(type)
+                && TypeToken.of(type).getTypes().interfaces().rawTypes().stream()
+                        .filter(it -> !Claim.class.isAssignableFrom(it))
+                        .noneMatch(it -> sources.isLibraryType(sources.typeElementOf(it)));
+    }
+
+    private boolean isPartOfBounds(Class<?> type) {
+        return type == bounds
+                || Records.components(bounds).stream().anyMatch(it -> it.getType() == type);
+    }
+
+    /// A constructor runs before every method of a lemma, and a pattern calls its accessors.
+    private void requireAbsentFromComponents(TypeElement type) {
+        var subject = "a component of " + type.getSimpleName();
+        ElementFilter.constructorsIn(type.getEnclosedElements())
+                .forEach(it -> requireAbsentFrom(it, subject));
+        type.getRecordComponents().forEach(it -> requireAbsentFrom(it.getAccessor(), subject));
     }
 
     /// Checks the methods, constructors and domains of a claim or an assumption.
@@ -157,8 +182,9 @@ public final class ChosenUnknown {
         return domain.getSimpleName().toString().startsWith(name);
     }
 
-    /// Checks the witness of the lemma.
+    /// Checks the witness of the lemma, and the domains of the components that it may read.
     public void requireAbsentFromWitness() {
+        requireAbsentFromDomainsOf(sources.typeElementOf(lemma));
         requireAbsentFrom(methodOfLemma("witness"), "the witness");
     }
 
