@@ -159,6 +159,12 @@ final class ProgressRule {
                 "the loss of packets is fair",
                 "declare fairLoss",
                 () -> and(suffix.isPending(), not(fairness.isLossFair())));
+        // The packet may never be in flight while its destination is ready, and then no other
+        // obligation concerns its link.
+        suffix.require(
+                "every partition heals",
+                "declare fairHealing",
+                () -> and(suffix.isPending(), fairness.mayStayPartitioned()));
     }
 
     private void requireInFlight(HelpfulStep.OfPacket helpful) {
