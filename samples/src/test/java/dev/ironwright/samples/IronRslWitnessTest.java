@@ -1,0 +1,172 @@
+package dev.ironwright.samples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ironwright.explorer.GlobalState;
+import dev.ironwright.explorer.Step;
+import dev.ironwright.explorer.Trace;
+import dev.ironwright.explorer.search.SuccessorGenerator;
+import dev.ironwright.explorer.tables.StateVectorCodec;
+import dev.ironwright.explorer.tables.Tables;
+import dev.ironwright.invariants.FixedTuples;
+import dev.ironwright.invariants.prover.Prover;
+import dev.ironwright.invariants.prover.validation.TimelyWalks;
+import dev.ironwright.protocols.Claim;
+import dev.ironwright.protocols.Deadline;
+import dev.ironwright.protocols.HostId;
+import dev.ironwright.protocols.LeadsTo;
+import dev.ironwright.protocols.Timed;
+import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.ClaimType;
+import dev.ironwright.protocols.model.Instance;
+import dev.ironwright.protocols.model.Model;
+import dev.ironwright.protocols.model.NowClocks;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Runs the compiled IronRSL through a view change with a state transfer, and so shows that no time
+/// bound is vacuous.
+///
+/// The first leader is not live. It serves one request without telling the third replica, and
+/// stops once the second has truncated its log. The executions keep all time limits, because every
+/// other step is taken before the clocks tick once more.
+@Tag("long")
+class IronRslWitnessTest {
+    private static final int LAST_TICK = 16;
+    private static final int SEED_COUNT = 6;
+    private static final HostId FIRST_LEADER = new HostId("replica", 0);
+    private static final HostId EARLY_CLIENT = new HostId("client", 1);
+    private static final Map<String, String> SETTINGS =
+            Map.of(
+                    "fair", "true",
+                    "clientsListen", "true",
+                    "clients", "3",
+                    "contacts", "0,1,2",
+                    "heartbeats", "0,1,2",
+                    "timeouts", "1,2",
+                    "viewChanges", "1",
+                    "baselineViewTimeoutPeriod", "3",
+                    "maxIntegerVal", "5");
+
+    @Test
+    void everyDeadlineHasWorkAndIsMetInExecutionsThatAnswer() {
+        var loaded =
+                EditedSamples.load(
+                        "iron-rsl:unsaturated",
+                        "return replica != 2;",
+                        "return replica != 0;",
+                        "static Ballot view() { return new Ballot(1, 0);",
+                        "static Ballot view() { return new Ballot(1, 1);");
+        var model = NowClocks.bind(Prover.modelWithProofOnlyClaims(loaded));
+        var deadlines = Values.filter(model.claims(), it -> it.is(Deadline.class));
+        var idle = new TreeSet<>(Values.map(deadlines, ClaimType::name));
+        assertTrue(
+                idle.containsAll(List.of("SuppliesInTime", "EntersInTime", "ViewExecutesInTime")));
+
+        for (int seed = 0; seed < SEED_COUNT; seed++) {
+            var instance = instanceOf(model, 1 + seed % 2);
+            var execution = new Execution(instance, run(instance, new Random(seed)));
+            for (var claim : Values.filter(model.claims(), it -> !it.timeLimits().isEmpty())) {
+                assertTrue(TimelyWalks.holdIn(instance, claim.assumptions()), claim::name);
+            }
+            for (var claim : Values.filter(model.claims(), it -> it.is(Timed.class))) {
+                execution
+                        .instancesOf(claim)
+                        .forEach(it -> {
+                            assertTrue(((Timed) it).holds(), claim::name);
+                            if (it instanceof Deadline deadline && deadline.pending()) {
+                                idle.remove(claim.name());
+                            }
+                        });
+            }
+            var theorem = model.claim("ClientIsAnswered").orElseThrow();
+            var triggered =
+                    execution
+                            .instancesOf(theorem)
+                            .map(LeadsTo.class::cast)
+                            .filter(LeadsTo::from)
+                            .toList();
+            assertEquals(
+                    List.of(false, true), triggered.stream().map(LeadsTo::to).distinct().toList());
+        }
+
+        assertEquals(List.of(), List.copyOf(idle));
+    }
+
+    private static Instance instanceOf(Model model, int maxBatchSize) {
+        var settings = new HashMap<>(SETTINGS);
+        settings.put("maxBatchSize", Integer.toString(maxBatchSize));
+        return model.within(settings, Optional.empty()).withClocksTo(LAST_TICK);
+    }
+
+    private static List<GlobalState> run(Instance instance, Random random) {
+        var generator = new SuccessorGenerator(instance.claiming(List.of()));
+        var states = new ArrayList<>(generator.initialStates());
+        for (int tick = 0; tick < LAST_TICK; tick++) {
+            boolean isFirstLeaderUp = tick < 3;
+            while (true) {
+                var state = states.getLast();
+                var due =
+                        Values.filter(
+                                generator.successors(state),
+                                it -> !it.after().equals(state) && isTaken(it, isFirstLeaderUp));
+                if (due.isEmpty()) {
+                    break;
+                }
+                states.add(due.get(random.nextInt(due.size())).after());
+            }
+            for (var host : instance.hosts()) {
+                var step = new Step.Tick(host);
+                var ticks =
+                        Values.filter(
+                                generator.successors(states.getLast()),
+                                it -> it.step().equals(step));
+                states.add(ticks.getFirst().after());
+            }
+        }
+        return states;
+    }
+
+    /// Omits ticks, and steps that the assumptions do not force.
+    private static boolean isTaken(Trace.Transition transition, boolean isFirstLeaderUp) {
+        if (!(transition.step() instanceof Step.Taken step)) {
+            return false;
+        }
+        var source = step.received().map(it -> it.source());
+        if (step.host().equals(FIRST_LEADER)) {
+            boolean isOtherRequest =
+                    source.filter(it -> it.role().equals("client") && !it.equals(EARLY_CLIENT))
+                            .isPresent();
+            return isFirstLeaderUp && !isOtherRequest;
+        }
+        return !(source.equals(Optional.of(FIRST_LEADER)) && step.host().index() == 2);
+    }
+
+    /// The states of an execution, in which claims can be evaluated.
+    private static final class Execution {
+        private final Tables tables;
+        private final List<int[]> vectors;
+
+        Execution(Instance instance, List<GlobalState> states) {
+            tables = new Tables(instance.claiming(List.of()));
+            vectors = Values.map(states, new StateVectorCodec(tables)::encode);
+        }
+
+        /// Returns all tuples of a claim in all states, in the order of the states.
+        Stream<Claim> instancesOf(ClaimType claim) {
+            var tuples = new FixedTuples(tables).of(claim, () -> (_, _) -> 0);
+            return vectors.stream().flatMap(state -> tuples.stream().map(it -> it.at(state)));
+        }
+    }
+}
