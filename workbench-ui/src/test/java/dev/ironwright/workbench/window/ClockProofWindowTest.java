@@ -20,11 +20,14 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// Shows proofs about clocks, and their failures.
 class ClockProofWindowTest {
@@ -165,6 +168,28 @@ class ClockProofWindowTest {
             proveAndShow(window, "IsLent", "proof-deadline-missed");
             assertEquals(ClaimVerdict.VIOLATED, verdict(window, "IsLent"));
             assertTraceShowsClocks(window, 9, "proof-deadline-missed-trace");
+        }
+    }
+
+    /// The columns are a sample, its theorem, and a lemma that the theorem names.
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "iron-rsl:unsaturated, ClientIsAnswered,        LateViewIsStable",
+        "iron-kv,              EveryMessageIsDelivered, RetainedIsResent",
+        "view-change,          RequestIsAnswered,       LateViewExists"
+    })
+    void livenessTheoremIsOutlinedByItsLemmas(String sample, String theorem, String lemma) {
+        try (var window = new OpenWindow(Theme.LIGHT, 1366, 768, Settings.inMemory())) {
+            window.open(sample);
+            window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
+            ProofWindowTest.awaitLemmas(window);
+            Fx.run(() -> window.model().claims().selectedClaimProperty().set(Optional.of(lemma)));
+            window.clickLine(".claims-table", theorem);
+            Fx.awaitPulses(2);
+            window.screenshot("proof-outline-" + theorem);
+            var details = text(window, "#claim-details");
+            assertTrue(details.contains(lemma), details);
         }
     }
 
