@@ -15,7 +15,6 @@ import dev.ironwright.invariants.prover.value.Equality;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.SymbolicCollection;
 import dev.ironwright.invariants.prover.value.Value;
-import dev.ironwright.protocols.Recurs;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ActionType;
 
