@@ -68,6 +68,29 @@ class ProofPlansTest {
     }
 
     @Test
+    void livenessClaimThatFixesAnotherValueDoesNotShareTheProof() {
+        var source =
+                withMembers(
+                        ringWith("@Theorem(Pair.class)"),
+                        """
+                        @Proof(set = "nodes=2") record Pair(Bounds bounds) implements Invariant {
+                            public boolean holds() { return bounds.nodes == 2; }
+                        }
+                        @Proof(set = "nodes=1") record Alone(Bounds bounds) implements Eventually {
+                            public boolean holds() { return bounds.nodes == 1; }
+                        }
+                        """);
+        var both = ProofRequest.DEFAULT.withProperties(List.of("Pair", "Alone"));
+
+        var report = prove(source, ProofRequest.DEFAULT.withLiveness(true));
+        var error = assertThrows(IllegalArgumentException.class, () -> prove(source, both));
+
+        assertProved(report);
+        assertEquals("a liveness claim", report.omittedClaims().get("Alone"));
+        assertTrue(error.toString().contains("which fix nodes to another value"), error::toString);
+    }
+
+    @Test
     void automaticSearchDoesNotCloseACycle() {
         var source =
                 withMembers(
