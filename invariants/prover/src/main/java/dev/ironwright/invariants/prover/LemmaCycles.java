@@ -39,8 +39,19 @@ record LemmaCycles(Map<ClaimType, ProofPlans.Plan> plans) {
     }
 
     boolean restsOnItself(ClaimType claim) {
+        return restsOn(claim, claim);
+    }
+
+    /// Returns true if another claim rests on this one, and is not on a cycle with it.
+    boolean servesAnotherClaim(ClaimType claim) {
+        return plans.keySet().stream()
+                .filter(it -> it.is(Temporal.class) == claim.is(Temporal.class))
+                .anyMatch(it -> restsOn(it, claim) && !restsOn(claim, it));
+    }
+
+    private boolean restsOn(ClaimType claim, ClaimType lemma) {
         var lemmas = Traverser.forGraph(this::lemmasOf).breadthFirst(lemmasOf(claim));
-        return Iterables.contains(lemmas, claim);
+        return Iterables.contains(lemmas, lemma);
     }
 
     private void rejectCycleInOneState(List<ClaimType> path) {

@@ -121,6 +121,22 @@ class TimedCyclesTest {
 
     @Tag("integration")
     @Test
+    void cycleThatServesNoOtherClaimIsRequiredByLiveness() {
+        var request = ProofRequest.DEFAULT.withLiveness(true).withCounterexampleSearch(false);
+
+        var report = prove(DEADLINES, request);
+
+        assertEquals(
+                Set.of("Prepares", "Commits", "Goal"),
+                Set.copyOf(report.findings().requestedClaims()));
+        var steps = report.findings().livenessProofs().getLast().steps();
+        assertEquals(
+                "Its lemmas rest on it too, so all are proved together by induction on the steps.",
+                steps.getLast());
+    }
+
+    @Tag("integration")
+    @Test
     void claimsDoNotFollowFromEachOther() {
         rejected("two claims", "(clock tick) preserves it", cycle(EARLY, STATE, EARLY))
                 .assertCaught();
