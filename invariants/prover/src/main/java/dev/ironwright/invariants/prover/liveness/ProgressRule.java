@@ -28,6 +28,8 @@ import java.util.function.Function;
 final class ProgressRule {
     private static final String FAIR_LOSS = "fair loss";
     private static final String CHANGE_STEP = "name another step with @Helpful, or add a lemma";
+    private static final String ADD_READINESS =
+            "name a Recurs lemma without a Packets component that makes the destination ready";
     private static final String ADD_RANK =
             "add a @Rank method that returns the ticks that are left on the clock of its first"
                     + " host";
@@ -239,9 +241,10 @@ final class ProgressRule {
 
     /// The checker's clock keeps offering the readings of its domain, but a real one passes them.
     private void requireEnabled(FairStep fairStep, Function<Readings, Term> isEnabled) {
+        boolean isIntermittent = fairStep.kind() == FairStep.Kind.PACKET && !recurring.isEmpty();
         suffix.require(
                 fairStep.name() + " is enabled",
-                CHANGE_STEP,
+                isIntermittent ? ADD_READINESS : CHANGE_STEP,
                 () -> and(suffix.isPending(), not(isEnabled.apply(Readings.DECLARED))));
         if (system.domains().allowsAnyClock()
                 && fairStep.actions().stream().anyMatch(ActionType::readsClock)) {

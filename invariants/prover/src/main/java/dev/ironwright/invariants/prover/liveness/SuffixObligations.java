@@ -62,7 +62,8 @@ final class SuffixObligations {
         if (!fact.readsState() && premise.formula().anySubterm(it -> it.is(Operator.EXISTS))) {
             costlyPremises.add(premise);
         }
-        if (fact.readsState() && fact.isAssumed()) {
+        // Other lemmas hold after a step too, but there are many, and few steps need them.
+        if (fact.readsState() && (fact.isAssumed() || fact.chooses())) {
             nextConditions.add(next -> {
                 var after = fact.holdsIn(next);
                 return after.isRenamingOf(premise.formula()) ? Terms.TRUE : after;
