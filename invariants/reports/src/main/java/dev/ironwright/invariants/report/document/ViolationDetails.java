@@ -20,8 +20,10 @@ import dev.ironwright.invariants.report.ValueTrees;
 import dev.ironwright.protocols.Action;
 import dev.ironwright.protocols.Deadline;
 import dev.ironwright.protocols.Fairness;
+import dev.ironwright.protocols.LimitedSkew;
 import dev.ironwright.protocols.Timed;
 import dev.ironwright.protocols.Timely;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.model.ClaimType;
 import dev.ironwright.protocols.model.Instance;
 import dev.ironwright.protocols.model.Records;
@@ -84,6 +86,14 @@ public record ViolationDetails(Instance instance, DocumentBuilder out) {
                                     assumption.name(),
                                     formatCount(limits.period(), "tick"),
                                     formatCount(limits.delay(), "tick")));
+        }
+        var all = instance.model().claim(violation.property()).map(ClaimType::assumptions);
+        for (var assumption :
+                Values.filter(all.orElse(List.of()), it -> it.is(LimitedSkew.class))) {
+            var bounds = Collections.nCopies(assumption.components().size(), instance.bounds());
+            var limit = (LimitedSkew) Records.construct(assumption.record(), bounds.toArray());
+            var skew = formatCount(limit.skew(), "tick");
+            out.addText(Severity.GOOD, 1, assumption.name() + ": the skew is " + skew + ".");
         }
         if (violation.tuple() instanceof Deadline deadline) {
             var host = deadline.clock();
