@@ -87,7 +87,7 @@ public final class Ambiguities {
                             + " shared record that is not named after a domain");
             return;
         }
-        if (domains.isNamed(parameter)) {
+        if (domains.isNamed(parameter) || NowClocks.isBound(parameter)) {
             return;
         }
         var similarName =
