@@ -155,6 +155,29 @@ class NowBindingTest {
     }
 
     @Test
+    void lemmaWithoutTimeLimitsIsUsedButNotReportedAsProved() {
+        var source =
+                TestModels.withMembers(
+                        ALARM,
+                        """
+                        @ProofOnly @Proof(uses = StartIsNatural.class) record Untimed(At<Host> host) implements Settles {
+                            public boolean from() { return true; }
+                            public boolean to() { return host.state().start >= 0; }
+                        }
+                        @ProofOnly @Proof(uses = {Lemmas.Synchrony.class, Untimed.class})
+                        record Goal(At<Host> host) implements Eventually {
+                            public boolean holds() { return host.state().start >= 0; }
+                        }
+                        """);
+
+        var report = prove(source, "Goal");
+
+        assertEquals(List.of("Goal"), report.provedClaims());
+        assertEquals(1, report.findings().livenessProofs().size());
+        assertEquals("not requested", report.omittedClaims().get("Untimed"));
+    }
+
+    @Test
     void untimedClaimCannotShareTheProof() {
         var error =
                 assertThrows(
