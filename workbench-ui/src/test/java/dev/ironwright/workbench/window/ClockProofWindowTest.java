@@ -184,9 +184,11 @@ class ClockProofWindowTest {
             window.open(sample);
             window.press(KeyCode.CONTROL, KeyCode.DIGIT5);
             ProofWindowTest.awaitLemmas(window);
-            Fx.run(() -> window.model().claims().selectedClaimProperty().set(Optional.of(lemma)));
-            window.clickLine(".claims-table", theorem);
-            Fx.awaitPulses(2);
+            var selected = window.model().claims().selectedClaimProperty();
+            for (var claim : List.of(lemma, theorem)) {
+                Fx.run(() -> selected.set(Optional.of(claim)));
+                Fx.awaitPulses(2);
+            }
             window.screenshot("proof-outline-" + theorem);
             var details = text(window, "#claim-details");
             assertTrue(details.contains(lemma), details);
