@@ -61,6 +61,7 @@ record LibraryExamples(List<Example> all, Loaded loaded) {
             record Ping(int n) implements Message {}
             enum Colour { RED, GREEN }
             record Prompt(int period, int delay) implements Timely {}
+            record Close(int skew) implements LimitedSkew {}
             record Act() implements ReadInbox<Node, Ping> {
                 public Outcome<Node> step(Node self, Inbox<Ping> in, Local at) { return stay(); }
             }
