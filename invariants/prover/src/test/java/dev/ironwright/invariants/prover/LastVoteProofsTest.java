@@ -82,6 +82,62 @@ class LastVoteProofsTest {
             }
             """;
 
+    /// A node believes a rumor after more reports than there are liars.
+    private static final String RUMOR =
+            """
+            import dev.ironwright.protocols.*;
+            import java.util.*;
+            public class Rumor implements Protocol<Rumor.Bounds> {
+                record Bounds(@Default("3") @Range(min = 1) int nodes, @Default("1") @Range(min = 0) int liars) {
+                    boolean lies(HostId id) { return LIES; }
+                }
+                record Node(boolean saw, Set<HostId> reports, boolean believes) {}
+                record Report() implements Message {}
+                public Setup setup(Bounds bounds) {
+                    return new Setup().mayStop().hosts(Node.class, bounds.nodes, at -> Outcome.to(new Node(false, Set.of(), false)));
+                }
+                record See() implements HostAction<Node> {
+                    public Outcome<Node> step(Node self, Local at) { return to(new Node(true, self.reports, self.believes)); }
+                }
+                record Tell(Bounds bounds) implements HostAction<Node> {
+                    public Outcome<Node> step(Node self, Local at) {
+                        return self.saw || bounds.lies(at.self()) ? to(self).broadcast(at.role(), new Report()) : skip("saw nothing");
+                    }
+                }
+                record Hear(Bounds bounds) implements Receive<Node, Report> {
+                    public Outcome<Node> step(Node self, Packet<Report> in, Local at) {
+                        var reports = Values.plus(self.reports, in.source());
+                        return to(new Node(self.saw, reports, reports.size() > bounds.liars));
+                    }
+                }
+                @Proof record Sent(Packet<Report> report, At<Node> from, Bounds bounds) implements Invariant {
+                    public boolean holds() { return !report.source().equals(from.id()) || bounds.lies(from.id()) || from.state().saw; }
+                }
+                @Proof(uses = Sent.class) record Heard(At<Node> node, At<Node> from, Bounds bounds) implements Invariant {
+                    public boolean holds() { return !node.state().reports.contains(from.id()) || bounds.lies(from.id()) || from.state().saw; }
+                }
+                @Proof(uses = {Sent.class, Heard.class}) record Founded(At<Node> node, Hosts<Node> all, Bounds bounds) implements Invariant {
+                    public boolean holds() {
+                        return !node.state().believes || all.stream().anyMatch(it -> !bounds.lies(it.id()) && it.state().saw);
+                    }
+                }
+            }
+            """;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id.index() < liars", "id.index() >= nodes - liars"})
+    void oneReportMoreThanLiarsIsHonest(String lies) {
+        assertProved(prove(edited(RUMOR, "LIES", lies)));
+    }
+
+    @Test
+    @Tag("long")
+    void asManyReportsAsLiarsProveNothing() {
+        assertEquals(
+                "Hear preserves Founded",
+                openObligationOf(edited(RUMOR, "LIES", "id.index() <= liars")));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"votes.size()", "votes.size() + 1"})
     void setOfVotesBecomesAQuorum(String tally) {

@@ -1,10 +1,12 @@
 package dev.ironwright.invariants.prover.logic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ironwright.invariants.prover.logic.Aggregates.Member;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -55,6 +57,38 @@ class QuorumAxiomsTest {
                 }
             }
         }
+    }
+
+    /// The axiom is exact: with a size that is too large by one, it fails just for a set that is
+    /// among the first or the last hosts of that number.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, MAX_HOSTS})
+    void displacementIsTrue(int hosts) {
+        var axioms = new HostOrderAxioms(hostsWhere(hosts, _ -> Terms.TRUE, 0));
+        var exact = axioms.displacement(hostsWhere(hosts + 1, isIn("a"), 0));
+        var overcounted = axioms.displacement(hostsWhere(hosts, isIn("a"), 1));
+        for (int a = 0; a < 2 << hosts; a++) {
+            assertTrue(sets(a, 0).satisfies(exact), "set " + a);
+        }
+        for (int a = 0; a < (1 << hosts) - 1; a++) {
+            int others = hosts - Integer.bitCount(a) - 1;
+            boolean isAtAnEnd = a >> (hosts - others) == 0 || a % (1 << others) == 0;
+            assertEquals(!isAtAnEnd, sets(a, 0).satisfies(overcounted), "set " + a);
+        }
+    }
+
+    @Test
+    void displacementIsStatedOnlyIfIndicesAreOrdered() {
+        var role = hostsWhere(MAX_HOSTS, _ -> Terms.TRUE, 0).body();
+        var axioms = new HostOrderAxioms(new Member(List.of(), role, Term.number(MAX_HOSTS)));
+        var host = Term.function("host", false, List.of());
+        var limit = Term.function("limit", false, List.of());
+        var isHost = Terms.below(host, Term.number(MAX_HOSTS));
+        var ballot = Term.function("ballot", false, List.of(host));
+        assertTrue(axioms.canHelp(List.of(isHost, Terms.less(host, limit))));
+        assertTrue(axioms.canHelp(List.of(isHost, Terms.less(limit, Terms.plus(host, ballot)))));
+        assertFalse(axioms.canHelp(List.of(isHost, Terms.less(ballot, limit))));
+        assertFalse(axioms.canHelp(List.of(isHost, Terms.equal(host, limit))));
     }
 
     /// The variants that are off by one fail exactly where the axioms count all remaining hosts.
