@@ -17,6 +17,7 @@ import java.lang.classfile.attribute.StackMapFrameInfo;
 import java.lang.classfile.instruction.ArrayLoadInstruction;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.ConvertInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -37,13 +38,22 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Merges the kinds of the numbers that one method relates, in one pass over its bytecode.
 final class MethodFlow {
+    private static final Set<Opcode> ORDERS =
+            EnumSet.of(Opcode.IF_ICMPLT, Opcode.IF_ICMPLE, Opcode.IF_ICMPGT, Opcode.IF_ICMPGE);
+
+    /// These branches test the result of a comparison of two longs, if one precedes them.
+    private static final Set<Opcode> SIGN_TESTS =
+            EnumSet.of(Opcode.IFLT, Opcode.IFLE, Opcode.IFGT, Opcode.IFGE);
 
     private final NumberKinds kinds;
     private final String memberName;
@@ -51,6 +61,8 @@ final class MethodFlow {
     private final Map<Label, List<NumberKind>> stacksAtLabels = new HashMap<>();
     private final Map<Label, Map<Integer, NumberKind>> localsAtLabels = new HashMap<>();
     private final List<NumberKind> stack = new ArrayList<>();
+    private final Set<NumberKind> constants = new HashSet<>();
+    private List<NumberKind> comparedLongs = List.of();
 
     MethodFlow(NumberKinds kinds, MethodModel method) {
         this.kinds = kinds;
@@ -74,12 +86,27 @@ final class MethodFlow {
             if (element instanceof Instruction instruction) {
                 var effect = StackEffect.of(instruction);
                 var operands = pop(effect.poppedSlots());
-                stack.addAll(
-                        Collections.nCopies(effect.pushedSlots(), execute(instruction, operands)));
+                var result = execute(instruction, operands);
+                stack.addAll(Collections.nCopies(effect.pushedSlots(), result));
+                noteOrder(instruction, operands, result);
             } else if (element instanceof LabelTarget target) {
                 Optional.ofNullable(frames.get(target.label())).ifPresent(this::enter);
             }
         }
+    }
+
+    /// A comparison with a constant, such as a range check, does not make mere data ordered.
+    private void noteOrder(Instruction instruction, List<NumberKind> operands, NumberKind result) {
+        var opcode = instruction.opcode();
+        if (instruction instanceof ConstantInstruction) {
+            constants.add(result);
+        } else if (ORDERS.contains(opcode) || SIGN_TESTS.contains(opcode)) {
+            var compared = ORDERS.contains(opcode) ? operands : comparedLongs;
+            if (Collections.disjoint(compared, constants)) {
+                compared.forEach(NumberKind::markAsOrdered);
+            }
+        }
+        comparedLongs = opcode == Opcode.LCMP ? operands : List.of();
     }
 
     private void enter(StackMapFrameInfo frame) {

@@ -10,6 +10,7 @@ public final class NumberKind {
     private final Map<String, NumberKind> parts = new HashMap<>();
     private NumberKind parent = this;
     private boolean isCounter;
+    private boolean isOrdered;
 
     /// Returns the kind of a collection's elements, a map's values or an optional's content.
     public NumberKind element() {
@@ -45,11 +46,21 @@ public final class NumberKind {
         root().isCounter = true;
     }
 
+    /// Returns whether the model compares two variable numbers of this kind by their order.
+    public boolean isOrdered() {
+        return root().isOrdered;
+    }
+
+    void markAsOrdered() {
+        root().isOrdered = true;
+    }
+
     void merge(NumberKind other) {
         if (!isSameAs(other)) {
             var absorbed = other.root();
             absorbed.parent = root();
             root().isCounter |= absorbed.isCounter;
+            root().isOrdered |= absorbed.isOrdered;
             absorbed.parts.forEach(
                     (name, part) -> root().parts.computeIfAbsent(name, _ -> part).merge(part));
         }

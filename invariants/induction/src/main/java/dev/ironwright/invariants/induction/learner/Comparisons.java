@@ -85,6 +85,7 @@ final class Comparisons {
         }
         return vocabulary.allowsAnyJava()
                 || term.kind().isCounter()
+                || term.kind().isOrdered()
                 || term.is(Operation.SIZE)
                 || hints.orderedFields().stream()
                         .flatMap(name -> {
