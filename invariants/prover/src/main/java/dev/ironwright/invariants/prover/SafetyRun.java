@@ -11,9 +11,9 @@ import dev.ironwright.invariants.prover.validation.Samples;
 import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Loaded;
 import dev.ironwright.protocols.loader.SourceFile;
-import dev.ironwright.protocols.model.Model;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,9 @@ record SafetyRun(
         FailureAnalysis analysis,
         CounterexampleSearch counterexamples) {
     private static final int MAX_FAILURES_OF_CANDIDATE = 3;
-    private static final int MAX_CLAIMS_WITHOUT_LEMMAS = 3;
+
+    /// After so many obligations that are hard but not evidently false, the model likely has a proof.
+    private static final int MAX_PROBED_OBLIGATIONS = 8;
 
     /// Returns a search with the guesses and lemmas that hold in the samples.
     ///
@@ -70,23 +72,44 @@ record SafetyRun(
                 : List.of();
     }
 
-    /// Returns a step that breaks a claim although all guesses hold, if the model evidently has no
-    /// lemmas. That spares it the proofs of its guesses and the costly tactics.
+    /// Returns a step that breaks a required claim although all guesses and lemmas hold, apart from
+    /// the lemmas that such a step breaks too. A search can then start before the proofs of the
+    /// guesses and the costly tactics. Claims with a plan are expected to hold, and are not tested.
     Optional<Obligations.Failure> evidentFailure(Obligations obligations, ModelFinder finder) {
-        var claims = search.claims();
-        if (claims.size() > MAX_CLAIMS_WITHOUT_LEMMAS
-                || !translated.plans().plansByClaim().isEmpty()
-                || !translated.contracts().isEmpty()
-                || claims.stream().anyMatch(it -> Model.isProofOnly(it.type().record()))) {
+        var premises = new ArrayList<>(search.claims());
+        var suspects =
+                new ArrayList<>(
+                        Values.filter(premises, it -> translated.plans().of(it.type()).isEmpty()));
+        if (suspects.isEmpty() || !translated.contracts().isEmpty()) {
             return Optional.empty();
         }
         obligations.assumeGuesses(search.guesses());
-        var attempts = List.of(new Obligations.Attempt(claims, ObligationSolver.Effort.QUICK));
-        return claims.stream()
-                .filter(it -> translated.selection().requiredClaims().contains(it.type()))
-                .flatMap(it -> obligations.inductionFailures(it, attempts))
-                .filter(it -> finder.findsQuickly(it.query()))
-                .findFirst();
+        var required =
+                Values.filter(
+                        premises,
+                        it -> translated.selection().requiredClaims().contains(it.type()));
+        while (true) {
+            suspects.sort(Comparator.comparing(it -> !required.contains(it)));
+            var attempts =
+                    List.of(
+                            new Obligations.Attempt(
+                                    List.copyOf(premises), ObligationSolver.Effort.QUICK));
+            var failure =
+                    suspects.stream()
+                            .flatMap(it -> obligations.inductionFailures(it, attempts))
+                            .limit(MAX_PROBED_OBLIGATIONS)
+                            .filter(it -> finder.findsQuickly(it.query()))
+                            .findFirst();
+            var name = failure.flatMap(it -> it.obligation().claimName());
+            Predicate<SymbolicClaim> isBroken = it -> name.equals(Optional.of(it.name()));
+            if (failure.isEmpty() || required.stream().anyMatch(isBroken)) {
+                return failure;
+            }
+            premises.removeIf(isBroken);
+            suspects.removeIf(isBroken);
+            // A plan may have named that lemma.
+            suspects.addAll(Values.filter(required, it -> !suspects.contains(it)));
+        }
     }
 
     /// Returns true if all obligations hold. Otherwise it lists a few, without explanations.
