@@ -190,7 +190,12 @@ final class FailureAnalysis {
                                                                     it,
                                                                     name,
                                                                     obligation.claimName()));
-                                            candidate.ifPresent(candidates::add);
+                                            candidate.ifPresent(found ->
+                                                    candidates.add(
+                                                            reader.withUnrealCalls(
+                                                                    found,
+                                                                    solution,
+                                                                    failure.query())));
                                             return step.isEmpty()
                                                     || candidate
                                                             .filter(

@@ -25,7 +25,6 @@ record BoundedForms(BoundedLanguage language, Vocabulary vocabulary, ModelHints 
     private static final int WITNESS_COST = 18;
     private static final int EARLY_EVIDENCE_COST = 8;
     private static final int MAX_CONSTANTS = 12;
-    private static final int MAX_WITNESS_CONDITIONS = 12;
 
     List<Signature> signatures(List<Signature> usual) {
         var all = new ArrayList<Signature>();
@@ -294,32 +293,9 @@ record BoundedForms(BoundedLanguage language, Vocabulary vocabulary, ModelHints 
         return literals;
     }
 
-    /// The first condition is empty. None says "some other host", which often holds by accident.
     private List<Literal> conditionsOn(List<Variable> subject, Variable witness) {
         var terms = vocabulary.termsOf(Values.prepend(witness, subject));
-        var atoms =
-                Values.concat(Comparisons.of(terms, vocabulary, hints), furtherComparisons(terms))
-                        .stream()
-                        .filter(it ->
-                                it.condition() instanceof Atom atom
-                                        && atom.slots() >> witness.slot() != 0
-                                        && (atom.truth() || !atom.left().isHost()))
-                        .filter(it -> it.cost() <= Literal.BASE_COST + 5)
-                        .sorted(
-                                Comparator.comparingInt(it ->
-                                        it.cost()
-                                                + (Implication.isDenial((Atom) it.condition())
-                                                        ? 4
-                                                        : 0)))
-                        .toList();
-        var conditions = new ArrayList<>(List.of(new Literal(Condition.all(List.of()), 4)));
-        for (int i = 0; i < Math.min(atoms.size(), 3 * MAX_WITNESS_CONDITIONS); i++) {
-            var atom = atoms.get(i).condition();
-            conditions.add(new Literal(atom, 3));
-            for (var other : atoms.subList(0, i < MAX_WITNESS_CONDITIONS ? i : 0)) {
-                conditions.add(new Literal(Condition.all(List.of(other.condition(), atom)), 6));
-            }
-        }
-        return conditions;
+        var comparisons = Comparisons.of(terms, vocabulary, hints);
+        return WitnessConditions.on(witness, Values.concat(comparisons, furtherComparisons(terms)));
     }
 }

@@ -10,6 +10,7 @@ import dev.ironwright.invariants.induction.learner.Expression.Meaning;
 import dev.ironwright.protocols.At;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Message;
+import dev.ironwright.protocols.Opaque;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Protocol;
 import dev.ironwright.protocols.Values;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The well-typed calls of a model's helper methods.
 final class HelperCalls {
@@ -60,7 +62,16 @@ final class HelperCalls {
             Model.parts(protocol).forEach(owners::add);
             owners.removeIf(it -> it.isEnum() || isApi(it));
         }
-        staticHelpers = owners.stream().flatMap(it -> helpersOf(it, true).stream()).toList();
+        var opaqueHelpers =
+                Model.parts(protocol)
+                        .filter(it -> !owners.contains(it))
+                        .flatMap(it -> helpersOf(it, true).stream())
+                        .filter(it -> isOpaque(it.method()));
+        staticHelpers =
+                Stream.concat(
+                                owners.stream().flatMap(it -> helpersOf(it, true).stream()),
+                                opaqueHelpers)
+                        .toList();
     }
 
     private static boolean isApi(Class<?> type) {
@@ -69,7 +80,7 @@ final class HelperCalls {
 
     private List<HelperMethod> helpersOf(Class<?> owner, boolean areStatic) {
         var excluded = new HashSet<>(Set.of("equals", "hashCode", "compareTo"));
-        if (owner.isRecord()) {
+        if (owner.isRecord() && !isOpaque(owner)) {
             Records.components(owner).forEach(it -> excluded.add(it.getName()));
         }
         return Arrays.stream(owner.getDeclaredMethods())
@@ -81,12 +92,26 @@ final class HelperCalls {
                 .filter(it ->
                         allowsAnyJava
                                 ? describesState(it)
-                                : kinds.isCalled(it.getName())
-                                        && SCALAR_TYPES.contains(it.getReturnType()))
+                                : kinds.isCalled(it.getName()) && hasScalarResult(it))
                 .filter(it -> formatter.canCall(it) && it.trySetAccessible())
                 .sorted(Comparator.comparing(Method::toString))
                 .map(HelperMethod::new)
                 .toList();
+    }
+
+    private static boolean isOpaque(Class<?> type) {
+        return type.isAnnotationPresent(Opaque.class);
+    }
+
+    private static boolean isOpaque(Method method) {
+        return method.isAnnotationPresent(Opaque.class) || isOpaque(method.getDeclaringClass());
+    }
+
+    /// Only a call can describe the result of opaque code, so more types are allowed there.
+    private static boolean hasScalarResult(Method method) {
+        var type = method.getReturnType();
+        boolean isAtomic = type == String.class || type.isEnum() || isOpaque(type);
+        return SCALAR_TYPES.contains(type) || (isAtomic && isOpaque(method));
     }
 
     /// Returns false for a method that describes a step, such as `plus(set, element)`.
@@ -122,7 +147,7 @@ final class HelperCalls {
         var calls = new ArrayList<Expression>();
         staticHelpers.forEach(
                 it -> calls.addAll(callsOf(it, bounds, Values.append(arguments, bounds))));
-        for (var receiver : Values.filter(Values.prepend(bounds, terms), Expression::isRecord)) {
+        for (var receiver : Values.filter(Values.prepend(bounds, terms), this::isReceiver)) {
             var others =
                     Values.append(Values.filter(arguments, it -> !it.equals(receiver)), bounds);
             helpersByReceiver
@@ -130,6 +155,10 @@ final class HelperCalls {
                     .forEach(it -> calls.addAll(callsOf(it, receiver, others)));
         }
         return calls;
+    }
+
+    private boolean isReceiver(Expression term) {
+        return term.isRecord() || (!allowsAnyJava && isOpaque(term.rawType()));
     }
 
     private static Expression whole(Variable variable) {

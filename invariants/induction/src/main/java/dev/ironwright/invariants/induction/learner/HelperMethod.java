@@ -52,13 +52,19 @@ public final class HelperMethod {
                 .orElse(null);
     }
 
-    private Optional<Datum> invoke(List<Datum> operands, DatumTable table) {
+    /// Returns the Java values of the operands after the receiver.
+    public List<Object> argumentsOf(List<Datum> operands) {
         var arguments = new Object[operands.size() - 1];
         for (int i = 0; i < arguments.length; i++) {
             var operand = operands.get(i + 1);
             boolean isInt = Primitives.unwrap(method.getParameterTypes()[i]) == int.class;
             arguments[i] = isInt ? (Object) (int) operand.number : operand.object();
         }
+        return List.of(arguments);
+    }
+
+    private Optional<Datum> invoke(List<Datum> operands, DatumTable table) {
+        var arguments = argumentsOf(operands).toArray();
         try {
             return Optional.of(
                     table.of(

@@ -5,7 +5,6 @@ import com.google.common.collect.Maps;
 import dev.ironwright.invariants.induction.formula.FactTable;
 import dev.ironwright.invariants.induction.formula.SharedPart;
 import dev.ironwright.invariants.induction.learner.BoundedLanguage;
-import dev.ironwright.invariants.induction.learner.Datum;
 import dev.ironwright.invariants.induction.learner.Expression;
 import dev.ironwright.invariants.induction.learner.JavaSourceFormatter;
 import dev.ironwright.invariants.induction.learner.Learner;
@@ -31,11 +30,8 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -200,38 +196,10 @@ record ModelTraits(FactTable domain, List<StateSample> samples, LearnerStates st
 
     /// Returns the collections in the bounds over which parameters range.
     private List<ValueDomain> valueDomains() {
-        var claimParameters =
-                claimComponents()
-                        .flatMap(it ->
-                                it instanceof Component.Values(var parameter)
-                                        ? Stream.of(parameter)
-                                        : Stream.empty());
-        var byName = new LinkedHashMap<String, ValueDomain>();
-        for (var parameter :
-                Stream.concat(actionParameters(), claimParameters)
-                        .map(this::elementOrSelf)
-                        .toList()) {
-            if (parameter.type() instanceof Class<?> type) {
-                parameter.domainNames().stream()
-                        .filter(it ->
-                                domain.instance()
-                                        .domains()
-                                        .said(it)
-                                        .filter(Iterable.class::isInstance)
-                                        .isPresent())
-                        .findFirst()
-                        .ifPresent(name ->
-                                byName.computeIfAbsent(
-                                        name, _ -> valueDomain(name, parameter.name(), type)));
-            }
-        }
-        return List.copyOf(byName.values());
+        return Values.map(ValueDomain.parametersOf(domain.instance()), this::valueDomain);
     }
 
-    private ValueDomain valueDomain(String name, String variableName, Class<?> type) {
-        var parameter = new Parameter(variableName, type, Optional.of(name));
-        Function<Instance, Set<?>> values =
-                it -> new LinkedHashSet<Object>(it.domains().find(parameter).orElse(List.of()));
+    private ValueDomain valueDomain(Parameter parameter) {
         var keyedFields =
                 states.tableOf(domain).parts().values().stream()
                         .map(it -> ((SharedPart) it).group())
@@ -241,21 +209,12 @@ record ModelTraits(FactTable domain, List<StateSample> samples, LearnerStates st
                                         && samples.stream()
                                                 .map(StateSample::instance)
                                                 .allMatch(it ->
-                                                        values.apply(it)
+                                                        ValueDomain.valuesIn(it, parameter)
                                                                 .equals(initialKeys(group, it))))
                         .flatMap(it -> it.components().stream())
                         .map(RecordComponent::getName)
                         .collect(Collectors.toSet());
-        var sets = new HashMap<Datum, Datum>();
-        return new ValueDomain(
-                name,
-                variableName,
-                type,
-                keyedFields,
-                bounds ->
-                        sets.computeIfAbsent(
-                                bounds,
-                                it -> states.data().of(values.apply(states.instanceAt(it)))));
+        return ValueDomain.of(parameter, keyedFields, states.data(), states::instanceAt);
     }
 
     private static Set<Object> initialKeys(SharedPart.Group group, Instance instance) {

@@ -10,9 +10,11 @@ import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.report.CallFormatter;
 import dev.ironwright.invariants.report.ModelDescriptions;
 import dev.ironwright.invariants.report.Severity;
+import dev.ironwright.invariants.report.ValueText;
 import dev.ironwright.invariants.report.document.DocumentBlock;
 import dev.ironwright.invariants.report.document.DocumentBuilder;
 import dev.ironwright.invariants.report.document.TitledTrace;
+import dev.ironwright.protocols.Values;
 import dev.ironwright.protocols.loader.Sources;
 
 import java.util.Comparator;
@@ -24,6 +26,7 @@ import java.util.Optional;
 record OpenObligationsSection(
         List<ProofFindings.Failure> failures, Sources sources, DocumentBuilder out) {
     private static final int MAX_SHOWN_COUNTEREXAMPLES = 3;
+    private static final int MAX_SHOWN_CALLS = 5;
 
     void addList() {
         if (!failures.isEmpty()) {
@@ -118,6 +121,12 @@ record OpenObligationsSection(
         }
         if (!counterexample.isConfirmed()) {
             out.addText("The compiled model does not confirm this counterexample.");
+        }
+        for (var call : counterexample.unrealCalls().stream().limit(MAX_SHOWN_CALLS).toList()) {
+            var arguments = String.join(", ", Values.map(call.arguments(), ValueText::of));
+            out.addText(
+                    "The solver assumes that %s(%s) returns %s. The real result differs."
+                            .formatted(call.name(), arguments, ValueText.of(call.result())));
         }
         out.addGap();
     }

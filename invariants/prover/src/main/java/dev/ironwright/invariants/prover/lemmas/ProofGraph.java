@@ -12,6 +12,7 @@ import dev.ironwright.invariants.prover.system.Cases;
 import dev.ironwright.invariants.prover.system.EnvironmentSteps;
 import dev.ironwright.invariants.prover.system.GuessedInvariant;
 import dev.ironwright.invariants.prover.system.Property;
+import dev.ironwright.invariants.prover.system.SymbolicClaim;
 import dev.ironwright.invariants.prover.system.SymbolicState;
 import dev.ironwright.invariants.prover.value.Failures;
 import dev.ironwright.invariants.prover.value.Role;
@@ -221,6 +222,7 @@ final class ProofGraph {
     private final Map<String, Cases<SymbolicState>> successors = new HashMap<>();
     private final List<Node> goals = new ArrayList<>();
     private final List<Node> candidates = new ArrayList<>();
+    private final List<Node> withdrawnClaims = new ArrayList<>();
 
     /// @param refutedGuesses the names of the guesses to leave out; the graph adds to them
     ProofGraph(LemmaProblem problem, Set<String> refutedGuesses) {
@@ -281,7 +283,9 @@ final class ProofGraph {
     /// Removes a candidate, and reopens the obligations that assume it.
     void withdraw(Node node) {
         assert !goals.contains(node);
-        candidates.remove(node);
+        if (candidates.remove(node) && node.property.orElseThrow() instanceof SymbolicClaim) {
+            withdrawnClaims.add(node);
+        }
         for (var user : Values.concat(candidates, goals)) {
             for (var obligation :
                     Values.filter(user.obligations, it -> it.premises.contains(node))) {
@@ -305,6 +309,16 @@ final class ProofGraph {
                                     .findFirst()
                                     .ifPresent(this::add));
         }
+    }
+
+    /// Gives the model's withdrawn lemmas another chance. Returns true if there are any.
+    boolean restoreClaims() {
+        for (var node : withdrawnClaims) {
+            node.obligations.replaceAll(it -> new Obligation(node, it.step));
+        }
+        boolean hasChanged = candidates.addAll(withdrawnClaims);
+        withdrawnClaims.clear();
+        return hasChanged;
     }
 
     /// Returns the goals and everything on which they rest, nearest first.

@@ -13,6 +13,7 @@ import dev.ironwright.invariants.prover.value.SealedTypes;
 import dev.ironwright.invariants.prover.value.StatePaths;
 import dev.ironwright.invariants.prover.value.SymbolicClocks;
 import dev.ironwright.invariants.prover.value.Translation;
+import dev.ironwright.invariants.prover.value.UnknownCalls;
 import dev.ironwright.invariants.prover.value.UnknownValues;
 import dev.ironwright.invariants.prover.value.Value;
 import dev.ironwright.protocols.HostId;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// The few values that each function and each column of a relation may take in a [Scope]. They
 /// are the least of the sampled ones.
@@ -46,6 +48,7 @@ final class ScopeDomains {
     /// A clock has more values than a field, so that it can pass the stored deadlines.
     private static final long CLOCK_WIDTHS = 2;
 
+    private static final int MAX_RESULTS = 16;
     private static final List<Long> BOOLEANS = List.of(0L, 1L);
 
     private final TransitionSystem system;
@@ -99,6 +102,15 @@ final class ScopeDomains {
     }
 
     List<Long> valuesOf(String function, List<Long> arguments) {
+        if (isUnboundedResult(function)) {
+            // A lemma may equate the result with any field.
+            var values = scalars.values().stream().flatMap(List::stream);
+            return Stream.concat(BOOLEANS.stream(), values)
+                    .distinct()
+                    .sorted()
+                    .limit(MAX_RESULTS)
+                    .toList();
+        }
         if (!function.startsWith(StatePaths.ofBound(""))) {
             return scalars.getOrDefault(function, BOOLEANS);
         }
@@ -126,6 +138,18 @@ final class ScopeDomains {
                             range(Math.min(number.longValue(), extent.width)), number.longValue());
             default -> List.of(numberOf(value));
         };
+    }
+
+    /// Returns true for the result of an opaque call, if it is a number, a string or opaque.
+    private static boolean isUnboundedResult(String function) {
+        return UnknownCalls.callWithResult(function)
+                .map(it -> Primitives.unwrap(StatePaths.rawClassOf(it.callee().resultType())))
+                .filter(it ->
+                        it == int.class
+                                || it == long.class
+                                || it == String.class
+                                || OpaqueTypes.isOpaque(it))
+                .isPresent();
     }
 
     private static long numberOf(Object value) {

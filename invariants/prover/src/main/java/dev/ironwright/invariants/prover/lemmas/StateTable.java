@@ -7,6 +7,7 @@ import dev.ironwright.invariants.induction.learner.Datum;
 import dev.ironwright.invariants.induction.learner.DatumTable;
 import dev.ironwright.invariants.induction.learner.Sort;
 import dev.ironwright.invariants.induction.learner.State;
+import dev.ironwright.invariants.induction.learner.ValueDomain;
 import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.system.TransitionSystem;
 import dev.ironwright.invariants.prover.validation.CounterexampleReader;
@@ -16,6 +17,7 @@ import dev.ironwright.protocols.Clock;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Packet;
 import dev.ironwright.protocols.Values;
+import dev.ironwright.protocols.model.Instance;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /// Converts between the checker's states and the learner's.
@@ -102,6 +105,16 @@ final class StateTable {
 
     Datum datumOf(Object value) {
         return data.of(value);
+    }
+
+    /// Returns the collections in the bounds over which a lemma can range.
+    List<ValueDomain> domainsOf(Instance example) {
+        Function<Datum, Instance> instances =
+                it -> Objects.requireNonNull(sizes.get(it)).instance();
+        return ValueDomain.parametersOf(example).stream()
+                .filter(it -> it.type() != HostId.class)
+                .map(it -> ValueDomain.of(it, Set.of(), data, instances))
+                .toList();
     }
 
     SizedInstance sizeOf(State state) {

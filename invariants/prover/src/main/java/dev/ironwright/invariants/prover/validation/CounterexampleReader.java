@@ -10,6 +10,7 @@ import dev.ironwright.explorer.Trace;
 import dev.ironwright.invariants.prover.liveness.SymbolicFairness;
 import dev.ironwright.invariants.prover.logic.Interpretation;
 import dev.ironwright.invariants.prover.logic.Term;
+import dev.ironwright.invariants.prover.logic.Terms;
 import dev.ironwright.invariants.prover.system.AssumedSkew;
 import dev.ironwright.invariants.prover.system.Property;
 import dev.ironwright.invariants.prover.system.SymbolicClaim;
@@ -97,7 +98,8 @@ public record CounterexampleReader(
                             start,
                             Optional.empty(),
                             Optional.empty(),
-                            Values.map(hiddenLemmas, SymbolicClaim::name));
+                            Values.map(hiddenLemmas, SymbolicClaim::name),
+                            List.of());
             return Optional.of(
                     premisesHold
                             ? confirm(unconfirmed, sampler, stepName, claimName)
@@ -105,6 +107,18 @@ public record CounterexampleReader(
         } catch (IllegalArgumentException | MistakeException | StateSampler.OverflowException _) {
             return Optional.empty();
         }
+    }
+
+    /// Explains an unconfirmed counterexample by the results of opaque code that it assumes.
+    ///
+    /// @param query the formulas that the solution satisfies
+    public SolverCounterexample withUnrealCalls(
+            SolverCounterexample counterexample, Interpretation solution, List<Term> query) {
+        if (counterexample.isConfirmed() || model.system().opaqueNames().isEmpty()) {
+            return counterexample;
+        }
+        var results = new OpaqueResults(model.system(), solution);
+        return counterexample.assuming(results.unrealCallsIn(Terms.and(query)));
     }
 
     /// A state, with the actions that can change it in the compiled model.

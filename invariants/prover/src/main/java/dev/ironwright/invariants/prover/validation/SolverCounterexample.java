@@ -14,16 +14,22 @@ import java.util.Optional;
 /// @param violatedClaim the instance of the claim that is false in the compiled model
 /// @param error the error of the step or the claim in the compiled model
 /// @param hiddenLemmas the invariants that exclude the state, but that the claim's `@Proof` omits
+/// @param unrealCalls the results of opaque code that the solver assumes, and that Java contradicts
 public record SolverCounterexample(
         ModelSizes.SizedInstance size,
         Trace trace,
         Optional<Claim> violatedClaim,
         Optional<Mistake> error,
-        List<String> hiddenLemmas) {
+        List<String> hiddenLemmas,
+        List<OpaqueResults.AssumedCall> unrealCalls) {
 
     SolverCounterexample confirmedBy(
             Trace newTrace, Optional<Claim> claim, Optional<Mistake> newError) {
-        return new SolverCounterexample(size, newTrace, claim, newError, hiddenLemmas);
+        return new SolverCounterexample(size, newTrace, claim, newError, hiddenLemmas, unrealCalls);
+    }
+
+    SolverCounterexample assuming(List<OpaqueResults.AssumedCall> calls) {
+        return new SolverCounterexample(size, trace, violatedClaim, error, hiddenLemmas, calls);
     }
 
     /// Returns true if the compiled model fails as the solver predicts, from a state in which the
