@@ -25,6 +25,7 @@ record BoundedForms(BoundedLanguage language, Vocabulary vocabulary, ModelHints 
     private static final int WITNESS_COST = 18;
     private static final int EARLY_EVIDENCE_COST = 8;
     private static final int MAX_CONSTANTS = 12;
+    private static final int PAIRED_COMPARISONS = 12;
 
     List<Signature> signatures(List<Signature> usual) {
         var all = new ArrayList<Signature>();
@@ -296,6 +297,7 @@ record BoundedForms(BoundedLanguage language, Vocabulary vocabulary, ModelHints 
     private List<Literal> conditionsOn(List<Variable> subject, Variable witness) {
         var terms = vocabulary.termsOf(Values.prepend(witness, subject));
         var comparisons = Comparisons.of(terms, vocabulary, hints);
-        return WitnessConditions.on(witness, Values.concat(comparisons, furtherComparisons(terms)));
+        return WitnessConditions.on(
+                witness, Values.concat(comparisons, furtherComparisons(terms)), PAIRED_COMPARISONS);
     }
 }

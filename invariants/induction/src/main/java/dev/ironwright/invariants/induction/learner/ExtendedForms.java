@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.induction.learner;
 
+import dev.ironwright.invariants.induction.learner.Condition.Atom;
 import dev.ironwright.invariants.induction.learner.Condition.Exists;
 import dev.ironwright.invariants.induction.learner.Condition.Not;
 import dev.ironwright.protocols.Values;
@@ -18,6 +19,11 @@ record ExtendedForms(List<ValueDomain> domains, Vocabulary vocabulary, ModelHint
 
     private static final int WITNESS_COST = 17;
     private static final int VALUE_COST = 4;
+    private static final int PAIRED_COMPARISONS = 24;
+
+    /// The extra cost of what often holds by accident: an order or a denial that some witness
+    /// satisfies, or a second packet of the subject's type.
+    private static final int WEAK_COST = 20;
 
     /// Returns the signatures, cheapest first.
     List<Signature> signatures() {
@@ -52,20 +58,37 @@ record ExtendedForms(List<ValueDomain> domains, Vocabulary vocabulary, ModelHint
         return signature.variables().size() <= 2 && subjects.size() <= 1;
     }
 
-    /// Returns the literals that no host, packet or element satisfies up to two comparisons.
+    /// Returns the literals that no host, packet or element satisfies up to two comparisons. They
+    /// mention the element of a signature that has one.
     List<Literal> literalsOf(Signature signature) {
+        var last = signature.variables().getLast();
         var literals = new ArrayList<Literal>();
         for (var witness : witnessesOf(signature)) {
             var terms = vocabulary.termsOf(Values.append(signature.variables(), witness));
             var conditions =
-                    WitnessConditions.on(witness, Comparisons.of(terms, vocabulary, hints));
+                    WitnessConditions.on(
+                            witness, Comparisons.of(terms, vocabulary, hints), PAIRED_COMPARISONS);
+            boolean isPeer =
+                    witness.sort().isPacket()
+                            && witness.isComponent()
+                            && witness.sort().equals(signature.variables().getFirst().sort());
             // A comparison already says that a collection has some element.
             for (var body : witness.isComponent() ? conditions : Values.tail(conditions)) {
-                var isAbsent = new Not(new Exists(witness, body.condition()));
-                literals.add(new Literal(isAbsent, WITNESS_COST + body.cost()));
+                if (last.isComponent() || (body.condition().slots() >> last.slot() & 1) != 0) {
+                    var isAbsent = new Not(new Exists(witness, body.condition()));
+                    literals.add(new Literal(isAbsent, costOf(body) + (isPeer ? WEAK_COST : 0)));
+                }
             }
         }
         return literals;
+    }
+
+    private static int costOf(Literal body) {
+        var weakAtoms =
+                Values.filter(
+                        body.condition().find(Atom.class),
+                        it -> !it.truth() || it.predicate().is(Operation.LESS));
+        return WITNESS_COST + body.cost() + WEAK_COST * weakAtoms.size();
     }
 
     private List<Variable> witnessesOf(Signature signature) {

@@ -8,13 +8,14 @@ import java.util.List;
 
 /// The conjunctions of up to two cheap comparisons that can describe a witness.
 final class WitnessConditions {
-    private static final int MAX_PAIRED_ATOMS = 12;
-    private static final int MAX_ATOMS = 3 * MAX_PAIRED_ATOMS;
+    private static final int MAX_ATOMS = 36;
 
     private WitnessConditions() {}
 
     /// The first condition is empty. None says "some other host", which often holds by accident.
-    static List<Literal> on(Variable witness, List<Literal> comparisons) {
+    ///
+    /// @param pairedCount the number of the cheapest comparisons that also occur in pairs
+    static List<Literal> on(Variable witness, List<Literal> comparisons, int pairedCount) {
         var atoms =
                 comparisons.stream()
                         .filter(it ->
@@ -29,7 +30,7 @@ final class WitnessConditions {
         var conditions = new ArrayList<>(List.of(new Literal(Condition.all(List.of()), 4)));
         for (int i = 0; i < atoms.size(); i++) {
             conditions.add(new Literal(atoms.get(i), 3));
-            for (var other : atoms.subList(0, i < MAX_PAIRED_ATOMS ? i : 0)) {
+            for (var other : atoms.subList(0, i < pairedCount ? i : 0)) {
                 conditions.add(new Literal(Condition.all(List.of(other, atoms.get(i))), 6));
             }
         }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /// a state that no walk has found. It returns, with more patience, if nothing cheaper replaces it.
 final class Backtracking {
     /// A lemma that costs more than this counts against the one that needs it.
-    private static final int ORDINARY_COST = 34;
+    static final int ORDINARY_COST = 34;
 
     private static final int PATIENCE = 70;
     private static final int PENALTY = 15;

@@ -311,14 +311,13 @@ final class ProofGraph {
         }
     }
 
-    /// Gives the model's withdrawn lemmas another chance. Returns true if there are any.
-    boolean restoreClaims() {
+    /// Gives the model's withdrawn lemmas another chance.
+    void restoreClaims() {
         for (var node : withdrawnClaims) {
             node.obligations.replaceAll(it -> new Obligation(node, it.step));
         }
-        boolean hasChanged = candidates.addAll(withdrawnClaims);
+        candidates.addAll(withdrawnClaims);
         withdrawnClaims.clear();
-        return hasChanged;
     }
 
     /// Returns the goals and everything on which they rest, nearest first.
