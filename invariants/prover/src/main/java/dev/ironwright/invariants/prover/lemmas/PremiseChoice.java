@@ -1,5 +1,6 @@
 package dev.ironwright.invariants.prover.lemmas;
 
+import dev.ironwright.invariants.induction.learner.Condition;
 import dev.ironwright.invariants.prover.lemmas.ProofGraph.Node;
 import dev.ironwright.invariants.prover.lemmas.ProofGraph.Obligation;
 import dev.ironwright.invariants.prover.logic.Term;
@@ -7,8 +8,10 @@ import dev.ironwright.protocols.Values;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Exchanges the premises of obligations, so that a proof becomes shorter, or easier for Z3.
@@ -88,6 +91,31 @@ final class PremiseChoice {
                                         <= countingCount(it.getKey().premises))) {
                     replacements.forEach((obligation, premises) -> obligation.premises = premises);
                 }
+            } else if (isLocal(lemma)) {
+                replaceIfImplied(lemma, users);
+            }
+        }
+    }
+
+    private static boolean isLocal(Node node) {
+        return !node.counts()
+                && node.lemma.filter(it -> Condition.all(it.conditions()).isLocal()).isPresent();
+    }
+
+    /// An implication in one state is easy to decide even if the obligations of the users are not.
+    private void replaceIfImplied(Node lemma, List<Obligation> users) {
+        var candidates = Values.filter(graph.neededCandidates(), it -> it.isGuess() || isLocal(it));
+        var implication = lemma.implication();
+        var premises = Optional.of(List.<Node>of());
+        for (var scope : scopes.subList(0, scopes.size() - 1)) {
+            premises = premises.flatMap(it -> searchIn(scope, implication).among(it, candidates));
+        }
+        if (premises.isPresent()) {
+            for (var user : users) {
+                var all = new LinkedHashSet<>(user.premises);
+                all.addAll(Values.filter(premises.get(), user::mayAssume));
+                all.remove(lemma);
+                user.premises = List.copyOf(all);
             }
         }
     }
