@@ -83,6 +83,20 @@ record ExtendedForms(List<ValueDomain> domains, Vocabulary vocabulary, ModelHint
         return literals;
     }
 
+    /// Returns the literals that a list in the bounds has, or lacks, the value of a term.
+    List<Literal> membershipsOf(List<Expression> terms) {
+        var literals = new ArrayList<Literal>();
+        for (var list : Values.filter(vocabulary.boundTerms(), Expression::isList)) {
+            var element = Vocabulary.meaningOfParts(list);
+            for (var term : Values.filter(terms, it -> Vocabulary.fits(it, element))) {
+                var isListed = Atom.of(Operation.IN_LIST, list, term);
+                literals.add(new Literal(isListed, Literal.BASE_COST + 2));
+                literals.add(new Literal(isListed.opposite(), Literal.BASE_COST + 2));
+            }
+        }
+        return literals;
+    }
+
     private static int costOf(Literal body) {
         var weakAtoms =
                 Values.filter(
