@@ -273,7 +273,7 @@ class InductTest {
                         .get("skeleton")
                         .getAsString();
         assertTrue(
-                skeleton.contains("record PassImpliesNoHostHas(Packet<Pass> pass, At<Host> host)"),
+                skeleton.contains("record PassImpliesHostNotHas(Packet<Pass> pass, At<Host> host)"),
                 skeleton);
         Files.writeString(file, TOKEN.replace("record Stop()", skeleton + "\nrecord Stop()"));
         var check = Run.of("check", file.toString(), "--workers", "1");

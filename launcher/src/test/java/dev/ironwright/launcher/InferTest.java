@@ -85,8 +85,9 @@ class InferTest {
 
     private static String withLemmas(String source, Run inferred) {
         var out = inferred.out();
+        var first = Pattern.compile("    (///|record) ").matcher(out).results().findFirst();
         return source.substring(0, source.lastIndexOf('}'))
-                + out.substring(out.indexOf("    /// "), out.indexOf("Dependencies:"))
+                + out.substring(first.orElseThrow().start(), out.indexOf("Dependencies:"))
                 + "}\n";
     }
 

@@ -20,6 +20,11 @@ class LemmaSearchTest {
 
     /// Returns the names of the found lemmas.
     private static List<String> prove(String model, String claim) {
+        return prove(model, claim, "name");
+    }
+
+    /// Returns one JSON value of each found lemma.
+    private static List<String> prove(String model, String claim, String key) {
         var run =
                 Run.of(
                         "prove",
@@ -30,24 +35,29 @@ class LemmaSearchTest {
                         "json");
         assertEquals("proved", run.json().get("verdict").getAsString(), run::out);
         return run.json().getAsJsonObject("inference").getAsJsonArray("lemmas").asList().stream()
-                .map(it -> it.getAsJsonObject().get("name").getAsString())
+                .map(it -> it.getAsJsonObject().get(key).getAsString())
                 .toList();
     }
 
     @Tag("integration")
     @Test
     void lemmasRelateSharedVariablesToTheVariantsOfASealedType() {
-        var names = prove("TicketLock", "Exclusion");
+        var comments = prove("TicketLock", "Exclusion", "comment");
         assertTrue(
-                names.stream().anyMatch(it -> it.contains("Serving") && it.contains("Ticket")),
-                names::toString);
+                comments.stream()
+                        .anyMatch(
+                                it -> it.contains("serving") && it.contains("as Waiting).ticket")),
+                comments::toString);
     }
 
     @Tag("integration")
     @Test
     void lemmasThatDifferInAConstantAreMerged() {
-        var names = prove("ThreePhaseCommit", "Atomic");
-        assertTrue(names.stream().anyMatch(it -> it.contains("Neither")), names::toString);
+        var comments = prove("ThreePhaseCommit", "Atomic", "comment");
+        assertTrue(
+                comments.stream()
+                        .anyMatch(it -> it.matches(".*`(\\S+) != \\w+` and `\\1 != \\w+`.*")),
+                comments::toString);
     }
 
     @Tag("long")
@@ -70,9 +80,16 @@ class LemmaSearchTest {
     @Tag("long")
     @Test
     void lemmasRangeOverMapsAndCompareBallotsThatAreRecords() {
-        var names = prove("MultiPaxos", "Agreement");
-        assertTrue(names.contains("ConflictingAcceptGetsNoAcceptedQuorum"), names::toString);
-        assertTrue(names.stream().anyMatch(it -> it.contains("ChosenKey")), names::toString);
+        var comments = prove("MultiPaxos", "Agreement", "comment");
+        assertTrue(
+                comments.stream()
+                        .anyMatch(it ->
+                                it.contains("there is no quorum")
+                                        && it.contains("accepted.ballot")),
+                comments::toString);
+        assertTrue(
+                comments.stream().anyMatch(it -> it.matches(".*`key` in `\\w+\\.chosen`.*")),
+                comments::toString);
     }
 
     @Tag("integration")
@@ -107,7 +124,12 @@ class LemmaSearchTest {
     void lemmasOfALeaseAreFound() {
         var run = Run.of("prove", "leader-lease", "--infer", "--format", "json");
         assertEquals("proved", run.json().get("verdict").getAsString(), run::out);
-        assertTrue(run.json().get("inference").toString().contains("ClockPlusLength"), run::out);
+        assertTrue(
+                run.json()
+                        .get("inference")
+                        .toString()
+                        .matches(".*clock\\(\\w+\\) \\+ bounds\\.length.*"),
+                run::out);
     }
 
     /// The first bug needs three ballots, and the second lies beyond every sample and scope.

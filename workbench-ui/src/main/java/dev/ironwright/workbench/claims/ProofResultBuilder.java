@@ -312,7 +312,10 @@ final class ProofResultBuilder {
         var summary = document.summaryReport();
         result.lemmas()
                 .forEach(it ->
-                        addSuggestion(it.javaSource(), renderer.linesOf(document.lemmaReport(it))));
+                        addSuggestion(
+                                it.javaSource(),
+                                it.comment(),
+                                renderer.linesOf(document.lemmaReport(it))));
         var failures = result.outcome().failedExplorations();
         if (failures.stream().anyMatch(InferenceOutcome.Exploration::showsBug)) {
             suggestionWarning =
@@ -366,6 +369,7 @@ final class ProofResultBuilder {
                 renderer.omitSuggestion(source);
                 addSuggestion(
                         source,
+                        commentOf(source),
                         List.of(
                                 renderer.line(Style.QUIET, reason),
                                 renderer.line(Style.CODE, source.strip())));
@@ -373,16 +377,19 @@ final class ProofResultBuilder {
         }
     }
 
-    private void addSuggestion(String source, List<Line> details) {
+    private static String commentOf(String source) {
+        return source.lines()
+                .takeWhile(it -> it.startsWith("///"))
+                .map(it -> it.substring("///".length()).strip())
+                .collect(Collectors.joining(" "));
+    }
+
+    private void addSuggestion(String source, String statement, List<Line> details) {
         var name = RECORD_NAME.matcher(source).results().findFirst().orElseThrow().group(1);
-        var statement =
-                source.lines()
-                        .takeWhile(it -> it.startsWith("///"))
-                        .map(it -> it.substring("///".length()).strip())
-                        .collect(Collectors.joining(" "));
         // Two lemmas about different types may read alike.
         var key = source.replace(name, "").replaceAll("\\s", "");
-        suggestionsByBody.putIfAbsent(key, new Suggestion(name, statement, source, details));
+        suggestionsByBody.putIfAbsent(
+                key, new Suggestion(name, statement.isEmpty() ? name : statement, source, details));
     }
 
     private ProofTask.Output build(

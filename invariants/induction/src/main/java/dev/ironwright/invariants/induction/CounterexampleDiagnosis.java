@@ -202,7 +202,9 @@ final class CounterexampleDiagnosis {
         }
         return findExcludingLemma(solverStep)
                 .map(firstLemma -> lemmaExcludingAll(failure, firstLemma).orElse(firstLemma))
-                .map(lemma -> sourceBySuggestedLemma.computeIfAbsent(lemma, this::lemmaSource))
+                .map(lemma ->
+                        sourceBySuggestedLemma.computeIfAbsent(
+                                lemma, _ -> lemmaSource(lemma, failure)))
                 .orElse("");
     }
 
@@ -239,7 +241,8 @@ final class CounterexampleDiagnosis {
         return Optional.empty();
     }
 
-    private String lemmaSource(BoundedLemma lemma) {
-        return lemma.recordSource(lemma.reserveName(usedClaimNames));
+    private String lemmaSource(BoundedLemma lemma, FailedObligation failure) {
+        return lemma.recordSource(
+                lemma.reserveName(failure.obligation.claimName(), usedClaimNames));
     }
 }

@@ -47,7 +47,7 @@ class InferenceTest {
                 assertInstanceOf(
                         InferenceOutcome.Inductive.class,
                         infer(instance(Permit.class), new Control(), "OneHas"));
-        assertEquals("PassImpliesNoHostHas", found.lemmas().getFirst().name());
+        assertEquals("PassImpliesHostNotHas", found.lemmas().getFirst().name());
         assertTrue(
                 found.lemmas().size() <= 3, "one pass is in flight: one source, one destination");
         assertEquals(List.of("Pass"), found.singleCopyMessages());
@@ -78,8 +78,7 @@ class InferenceTest {
                         infer(instance(CountedStack.class), new Control(), "ZeroMeansEmpty"));
         assertTrue(
                 found.lemmas().stream()
-                        .anyMatch(it ->
-                                it.comment().equals("The host's items size is the host's count.")),
+                        .anyMatch(it -> it.comment().equals("`host.items.size() == host.count`.")),
                 () ->
                         Values.map(found.lemmas(), InferenceOutcome.InferredLemma::comment)
                                 .toString());

@@ -33,9 +33,21 @@ final class InductiveProof {
         for (var goal : provers.getFirst().rootGoals()) {
             namesByGoal.put(goal, goal instanceof ProofGoal.Property(var name) ? name : "(types)");
         }
+        var claimName = firstClaimOf(provers.getFirst());
         for (var lemma : lemmas) {
-            namesByGoal.put(new ProofGoal.HelperLemma(lemma), lemma.reserveName(takenNames));
+            namesByGoal.put(
+                    new ProofGoal.HelperLemma(lemma), lemma.reserveName(claimName, takenNames));
         }
+    }
+
+    /// Returns the name after which lemmas are numbered.
+    static String firstClaimOf(Prover prover) {
+        for (var goal : prover.rootGoals()) {
+            if (goal instanceof ProofGoal.Property(var name)) {
+                return name;
+            }
+        }
+        return "";
     }
 
     List<Prover> provers() {

@@ -176,7 +176,9 @@ public final class InvariantInferrer {
                 yield unprovedGoal
                         .prover()
                         .toCounterexample(
-                                lemma.reserveName(new HashSet<>(usedNames)),
+                                lemma.reserveName(
+                                        InductiveProof.firstClaimOf(unprovedGoal.prover()),
+                                        new HashSet<>(usedNames)),
                                 Optional.of(lemma.comment()),
                                 unprovedGoal.step());
             }

@@ -1,16 +1,14 @@
 package dev.ironwright.invariants.induction.learner;
 
 import dev.ironwright.invariants.induction.learner.Condition.Atom;
-import dev.ironwright.invariants.induction.learner.Condition.Not;
+import dev.ironwright.invariants.induction.learner.Condition.Exists;
+import dev.ironwright.invariants.induction.learner.Condition.Quorum;
 import dev.ironwright.protocols.HostId;
 import dev.ironwright.protocols.Values;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// A lemma as people would state it: premises, and one conclusion.
@@ -24,28 +22,9 @@ record Implication(List<Variable> variables, List<Condition> premises, Condition
         return new Implication(lemma.variables(), conditions.subList(0, end), conclusion);
     }
 
-    /// Returns the same statement, with premises such as "the vote is present" where a reader
-    /// would not assume them.
-    Implication withStatedGuards() {
-        var stated = new LinkedHashSet<Condition>();
-        for (var premise : premises) {
-            if (premise instanceof Atom atom && isDenial(atom)) {
-                stated.addAll(presenceGuardsOf(atom));
-            }
-            stated.add(premise);
-        }
-        if (conclusion instanceof Not(Atom atom)) {
-            stated.addAll(Values.filter(presenceGuardsOf(atom), it -> !assumes(it)));
-            var guarded = new Implication(variables, List.copyOf(stated), atom.opposite());
-            if (guarded.assumesDefined(atom)) {
-                return guarded;
-            }
-        }
-        return new Implication(variables, List.copyOf(stated), conclusion);
-    }
-
-    private static List<Atom> presenceGuardsOf(Atom atom) {
-        return Values.filter(atom.predicate().guards(), it -> !it.predicate().is(Operation.LESS));
+    /// Returns true if the premises imply that the terms of an atom are defined.
+    boolean assumesDefined(Atom atom) {
+        return atom.predicate().guards().stream().allMatch(this::assumes);
     }
 
     private boolean assumes(Atom guard) {
@@ -53,13 +32,48 @@ record Implication(List<Variable> variables, List<Condition> premises, Condition
                 || premises.stream()
                         .anyMatch(it ->
                                 it instanceof Atom atom
-                                        && !isDenial(atom)
                                         && atom.predicate().guards().contains(guard));
     }
 
-    /// Returns true if the wording of the premises implies that the terms of an atom are defined.
-    boolean assumesDefined(Atom atom) {
-        return atom.predicate().guards().stream().allMatch(this::assumes);
+    private Condition allParts() {
+        return Condition.all(Values.append(premises, conclusion));
+    }
+
+    /// Returns the variables of the quorums, and then those of the existential quantifiers.
+    List<Variable> boundVariables() {
+        return Values.concat(
+                Values.map(allParts().find(Quorum.class), Quorum::member),
+                Values.map(allParts().find(Exists.class), Exists::variable));
+    }
+
+    /// Returns the number of records of shared or ghost variables that the lemma reads.
+    long globalCount() {
+        return Values.concat(variables, boundVariables()).stream()
+                .filter(Variable::isGlobal)
+                .map(Variable::sort)
+                .distinct()
+                .count();
+    }
+
+    /// Returns the packets that matter only by existing.
+    List<Variable> idlePackets() {
+        int used =
+                Values.concat(variables, boundVariables()).stream()
+                        .mapToInt(it -> it.collection().map(Expression::slots).orElse(0))
+                        .reduce(allParts().slots(), (a, b) -> a | b);
+        return Values.filter(
+                variables,
+                it -> it.isComponent() && it.sort().isPacket() && (used >> it.slot() & 1) == 0);
+    }
+
+    /// Returns true if the Java is one comparison, in which every variable occurs.
+    boolean isOneComparison() {
+        return premises.isEmpty()
+                && conclusion instanceof Atom atom
+                && atom.predicate().guards().isEmpty()
+                && Integer.bitCount(atom.slots()) == variables.size()
+                && variables.stream().allMatch(Variable::isComponent)
+                && !isUniqueness();
     }
 
     /// Returns true if an atom is worded as a negation.
@@ -76,59 +90,6 @@ record Implication(List<Variable> variables, List<Condition> premises, Condition
             return value == atom.truth() ? test : test.opposite();
         }
         return atom;
-    }
-
-    /// Returns the operands of "a term is none of these constants", or else an empty list.
-    static List<Atom> excludedConstants(Condition condition) {
-        var atoms = condition.find(Atom.class);
-        boolean matches =
-                atoms.size() == condition.split(true).size()
-                        && condition.split(true).stream()
-                                .allMatch(it ->
-                                        it.negated() instanceof Atom atom
-                                                && atom.isEquation()
-                                                && atom.right().is(Operation.CONSTANT)
-                                                && atom.left().equals(atoms.getFirst().left()));
-        return matches ? atoms : List.of();
-    }
-
-    /// Returns true if the lemma is trivial where the two variables with a noun are the same.
-    boolean isTrivialForSame(String noun) {
-        int pair =
-                variables.stream()
-                        .filter(it -> nounOf(it).equals(noun))
-                        .mapToInt(it -> 1 << it.slot())
-                        .sum();
-        return Integer.bitCount(pair) == 2
-                && Values.append(premises, conclusion.negated()).stream()
-                        .anyMatch(it ->
-                                it instanceof Atom atom
-                                        && atom.slots() == pair
-                                        && isIrreflexive(atom));
-    }
-
-    private static boolean isIrreflexive(Atom atom) {
-        boolean comparesAlike =
-                sharedField(Atom.equal(atom.left(), atom.right())).isPresent()
-                        || atom.left().is(Operation.VARIABLE)
-                                && atom.right().is(Operation.VARIABLE);
-        return comparesAlike
-                && atom.predicate().is(atom.truth() ? Operation.LESS : Operation.EQUALS);
-    }
-
-    /// Returns the premise that the only two hosts of a lemma differ.
-    Optional<Condition> distinctness() {
-        boolean hasTwoHosts =
-                Values.filter(variables, it -> it.isComponent() && it.sort().isHost()).size() == 2
-                        && endpoints().isEmpty();
-        return premises.stream()
-                .filter(it ->
-                        hasTwoHosts
-                                && it.negated() instanceof Atom atom
-                                && atom.left().isEnvelopeField()
-                                && atom.right().isEnvelopeField()
-                                && sharedField(atom).equals(Optional.of("id")))
-                .findFirst();
     }
 
     /// The condition with the highest rank is negated, and becomes the conclusion.
@@ -193,27 +154,20 @@ record Implication(List<Variable> variables, List<Condition> premises, Condition
                         .allMatch(it -> sharedField(it).isPresent());
     }
 
-    /// Returns the hosts that a premise identifies as an end of a packet, with that premise.
-    Map<Variable, Atom> endpoints() {
-        var endpoints = new HashMap<Variable, Atom>();
+    /// Returns the end of a packet with which a premise identifies a host.
+    Optional<Expression> endpointOf(Variable host) {
         for (var premise : premises) {
             if (premise instanceof Atom atom
                     && atom.isEquation()
                     && atom.left().isEnvelopeField()
                     && atom.right().isEnvelopeField()
                     && !atom.left().fieldName().equals("id")
-                    && atom.right().fieldName().equals("id")) {
-                endpoints.putIfAbsent((Variable) atom.right().operand(0).detail(), atom);
+                    && atom.right().fieldName().equals("id")
+                    && atom.right().operand(0).detail().equals(host)) {
+                return Optional.of(atom.left());
             }
         }
-        return endpoints;
-    }
-
-    /// Returns the premises that [#endpoints] and [#distinctness] do not account for.
-    List<Condition> otherPremises() {
-        return Values.filter(
-                premises,
-                it -> !endpoints().containsValue(it) && !distinctness().equals(Optional.of(it)));
+        return Optional.empty();
     }
 
     /// Returns the capitalized noun for the values of a variable.

@@ -72,6 +72,7 @@ public record Lemma(List<Variable> variables, List<Condition> conditions, int co
 
     @Override
     public String toString() {
-        return new LemmaComment(Implication.of(this)).sentence();
+        var implication = Implication.of(this);
+        return new LemmaComment(implication, new VariableNames(implication)).sentence();
     }
 }

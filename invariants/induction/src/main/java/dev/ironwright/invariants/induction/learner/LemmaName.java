@@ -6,385 +6,235 @@ import dev.ironwright.invariants.induction.learner.Condition.Junction;
 import dev.ironwright.invariants.induction.learner.Condition.Not;
 import dev.ironwright.invariants.induction.learner.Condition.Quorum;
 import dev.ironwright.protocols.Values;
-import dev.ironwright.protocols.model.Records;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import javax.lang.model.SourceVersion;
 
-/// Names a lemma. A name may weaken the conclusion, but never hides that there are premises: it
-/// states them, or else ends in `DependingOn` and their topics.
-final class LemmaName {
-    private static final int MAX_LENGTH = 64;
+/// Summarizes a lemma in a few words. A name omits the equations that join its variables.
+///
+/// @param isBrief whether to omit the owners of fields where possible
+record LemmaName(Implication lemma, boolean isBrief) {
+    private static final int USUAL_WORDS = 5;
+    private static final int MAX_WORDS = 6;
 
-    private final Implication lemma;
-
-    /// The premises that the name does not express yet.
-    private final List<Condition> premises;
-
-    private final Map<Variable, String> nouns = new HashMap<>();
-    private @Nullable Variable lastMentioned;
-
-    LemmaName(Implication lemma) {
-        this.lemma = lemma;
-        premises = new ArrayList<>(lemma.otherPremises());
-    }
-
-    /// Chooses a name that is not taken, and adds it to the taken ones.
-    String reserve(Set<String> takenNames) {
-        var choices =
-                Values.map(
-                        lemma.isUniqueness() ? List.of(uniqueness()) : choices(),
-                        it -> SourceVersion.isName(it) ? it : "Lemma" + it);
+    /// Chooses a name that is not taken, and adds it to the taken ones. A lemma without a
+    /// short summary gets the name of its claim and a number.
+    static String reserve(Implication lemma, String claimName, Set<String> takenNames) {
+        var summaries =
+                Stream.of(false, true)
+                        .map(it -> new LemmaName(lemma, it).summary())
+                        .filter(it -> wordCount(it) > 1 && wordCount(it) <= MAX_WORDS)
+                        .sorted(Comparator.comparing(it -> wordCount(it) > USUAL_WORDS));
+        var prefix = (SourceVersion.isName(claimName) ? claimName : "") + "Lemma";
         var name =
-                choices.stream()
-                        .filter(it -> !takenNames.contains(it))
+                summaries
+                        .filter(it -> SourceVersion.isName(it) && !takenNames.contains(it))
                         .findFirst()
-                        .orElse(choices.getFirst());
-        var unique = name;
-        for (int i = 2; !takenNames.add(unique); i++) {
-            unique = name + "Case" + i;
+                        .orElse(prefix + 1);
+        for (int i = 2; !takenNames.add(name); i++) {
+            name = prefix + i;
         }
-        return unique;
+        return name;
     }
 
-    private String uniqueness() {
-        var keys =
-                Values.map(
-                        lemma.premises(),
-                        it -> camelCase(Implication.sharedField(it).orElseThrow()));
-        var field = Implication.sharedField(lemma.conclusion()).orElseThrow();
-        return "One"
-                + Implication.nounOf(lemma.variables().getFirst())
-                + camelCase(field)
-                + (keys.isEmpty() ? "" : "Per" + String.join("And", keys));
+    private static int wordCount(String name) {
+        return name.split("(?<=.)(?=\\p{Lu})|(?<=\\D)(?=\\d)", -1).length;
     }
 
-    /// Returns the possible names, best first.
-    private List<String> choices() {
-        if (lemma.conclusion().split(false).isEmpty()) {
-            return List.of(
-                    "No" + String.join("With", Values.map(lemma.variables(), this::mention)));
+    private String summary() {
+        var conclusion = lemma.conclusion();
+        if (lemma.isUniqueness()) {
+            var keys =
+                    Values.map(lemma.premises(), it -> Implication.sharedField(it).orElseThrow());
+            return "One"
+                    + Implication.nounOf(lemma.variables().getFirst())
+                    + camelCase(Implication.sharedField(conclusion).orElseThrow())
+                    + (keys.isEmpty() ? "" : "Per" + camelCase(String.join(" and ", keys)));
         }
-        var claim = causes() + words(lemma.conclusion());
-        var topics =
-                premises.stream()
-                        .flatMap(it -> it.find(Atom.class).stream())
-                        .map(LemmaName::topicOf)
+        if (conclusion.split(false).isEmpty()) {
+            return "No" + String.join("With", Values.map(lemma.variables(), Implication::nounOf));
+        }
+        var premises = Values.filter(lemma.premises(), it -> !isJoin(it) && !isAdjective(it));
+        var causes = new ArrayList<>(Values.map(lemma.idlePackets(), Implication::nounOf));
+        if (!conclusion.isLocal()) {
+            return evidence(causes, premises);
+        }
+        premises.forEach(it -> causes.add(words(it)));
+        return (causes.isEmpty() ? "" : String.join("And", causes) + "Implies") + words(conclusion);
+    }
+
+    /// Names the part of the state that has some evidence, and then that evidence.
+    private String evidence(List<String> packets, List<Condition> premises) {
+        var conclusion = lemma.conclusion();
+        var subjects = Values.filter(lemma.variables(), it -> occursIn(conclusion.slots(), it));
+        var topics = Condition.all(premises).find(Atom.class);
+        var witnesses =
+                conclusion.split(false).stream()
+                        .map(LemmaName::witnessOf)
                         .distinct()
-                        .limit(2)
-                        .toList();
-        var conditions = conditions();
-        var full = claim + conditions;
-        if (lemma.conclusion() instanceof Not(Quorum _) && !topics.isEmpty()) {
-            return List.of("Conflicting" + claim, full);
+                        .collect(Collectors.joining("Or"));
+        var subject = subjects.isEmpty() ? String.join("And", packets) : nounOf(subjects.getLast());
+        if (conclusion instanceof Not) {
+            return (topics.isEmpty() ? "" : "Conflicting") + subject + "Lacks" + witnesses;
         }
-        var brief = claim + "DependingOn" + String.join("And", topics);
-        if (full.length() > Math.max(MAX_LENGTH, brief.length())) {
-            return List.of(brief, full);
+        if (!topics.isEmpty()) {
+            var topic = topics.getFirst();
+            var term = topic.left().slots() == 0 || isPhase(topic) ? topic.right() : topic.left();
+            subject = ownerOf(term, false) + leaf(term);
         }
-        var matched =
-                lemma.conclusion().find(Atom.class).stream()
-                        .map(LemmaName::topicOf)
-                        .distinct()
-                        .toList();
-        return lemma.conclusion().isLocal() || matched.isEmpty()
-                ? List.of(full)
-                : List.of(full, claim + "By" + String.join("And", matched) + conditions);
+        if (subject.isEmpty()) {
+            return conclusion instanceof Exists(var _, Atom atom) && !isBrief
+                    ? "Some" + words(atom)
+                    : "Some" + witnesses;
+        }
+        var verb = conclusion.find(Quorum.class).isEmpty() ? "Matches" : "Has";
+        return subject + (subjects.isEmpty() ? "Implies" : verb) + witnesses;
     }
 
-    /// Names the variables that matter only by existing, or by being in some phase.
-    private String causes() {
-        int slots = lemma.conclusion().slots();
-        for (var premise : premises) {
-            slots |= adjectiveOf(premise).isPresent() ? 0 : premise.slots();
-        }
-        for (var endpoint : lemma.endpoints().values()) {
-            slots |= endpoint.left().slots();
-        }
-        for (var variable : lemma.variables()) {
-            slots |= variable.collection().map(Expression::slots).orElse(0);
-        }
-        int mentioned = slots;
-        var causes = Values.filter(lemma.variables(), it -> (mentioned >> it.slot() & 1) == 0);
-        return causes.isEmpty()
-                ? ""
-                : String.join("And", Values.map(causes, this::mention)) + "Implies";
+    /// Names the innermost witness, or else the first field that is tested.
+    private static String witnessOf(Condition evidence) {
+        var witnesses = evidence.find(Exists.class);
+        var quorums = evidence.find(Quorum.class);
+        var atoms = evidence.find(Atom.class);
+        var noun =
+                witnesses.isEmpty()
+                        ? atoms.isEmpty() ? "" : leaf(atoms.getFirst().left())
+                        : Implication.nounOf(witnesses.getLast().variable());
+        return quorums.isEmpty()
+                ? noun
+                : noun + (quorums.getLast().threshold().isPresent() ? "Quorum" : "ForAll");
     }
 
-    private String conditions() {
-        var shared = new ArrayList<String>();
-        var others = new ArrayList<String>();
-        boolean namesPair =
-                lemma.variables().size() == 2 && nouns.keySet().containsAll(lemma.variables());
-        while (!premises.isEmpty()) {
-            var premise = premises.removeFirst();
-            Implication.sharedField(premise)
-                    .filter(_ -> namesPair)
-                    .ifPresentOrElse(
-                            it -> shared.add(camelCase(it)), () -> others.add(words(premise)));
-        }
-        return (shared.isEmpty() ? "" : "ForSame" + String.join("And", shared))
-                + (others.isEmpty() ? "" : "If" + String.join("And", others));
+    private static boolean occursIn(int slots, Variable variable) {
+        return (slots >> variable.slot() & 1) != 0;
     }
 
-    private static String topicOf(Atom atom) {
-        return atom.predicate()
-                .subterms()
-                .map(it ->
-                        it.detail() instanceof HelperMethod helper
-                                ? helper.method().getName()
-                                : Implication.pathOf(it))
-                .filter(it -> !it.isEmpty())
-                .findFirst()
-                .map(LemmaName::camelCase)
-                .orElse("Element");
+    private static boolean isJoin(Condition premise) {
+        return Implication.sharedField(premise).isPresent()
+                || premise instanceof Atom atom
+                        && atom.left().isEnvelopeField()
+                        && atom.right().isEnvelopeField()
+                        && atom.predicate().is(Operation.EQUALS)
+                        && (atom.truth() || atom.left().fieldName().equals("id"));
+    }
+
+    /// Returns true for a flag or a phase that qualifies a variable of the conclusion.
+    private boolean isAdjective(Condition premise) {
+        return premise instanceof Atom atom
+                && atom.truth()
+                && Integer.bitCount(atom.slots()) == 1
+                && (atom.slots() & lemma.conclusion().slots()) != 0
+                && atom.left().is(Operation.FIELD)
+                && (atom.predicate().is(Operation.IS_TRUE) || isPhase(atom));
+    }
+
+    private static boolean isPhase(Atom atom) {
+        return atom.isEquation()
+                && atom.right().is(Operation.CONSTANT)
+                && atom.right().rawType().isEnum();
+    }
+
+    private String adjectivesOf(Variable variable) {
+        return lemma.premises().stream()
+                .filter(it -> isAdjective(it) && occursIn(it.slots(), variable))
+                .map(it -> leaf(((Atom) it).right()))
+                .collect(Collectors.joining());
+    }
+
+    private String nounOf(Variable variable) {
+        var adjectives = adjectivesOf(variable);
+        if (isBrief && !adjectives.isEmpty()) {
+            return adjectives;
+        }
+        return adjectives
+                + lemma.endpointOf(variable)
+                        .or(() -> variable.collection().filter(_ -> variable.domain().isEmpty()))
+                        .map(LemmaName::leaf)
+                        .orElse(Implication.nounOf(variable));
     }
 
     private String words(Condition condition) {
-        var excluded = Implication.excludedConstants(condition);
-        if (excluded.size() > 1) {
-            return phaseOwner(excluded.getFirst().left())
-                    + "IsNeither"
-                    + String.join("Nor", Values.map(excluded, it -> term(it.right())));
-        }
         return switch (condition) {
             case Atom atom -> comparison(Implication.simplified(atom));
-            case Not(Atom atom) -> comparison(atom.opposite());
+            case Not(Atom atom) -> words(atom.opposite());
             case Junction(var isConjunction, var operands) ->
                     String.join(isConjunction ? "And" : "Or", Values.map(operands, this::words));
-            case Exists exists -> existence(exists);
-            case Quorum quorum -> quorum(quorum);
-            case Not(Quorum quorum) ->
-                    subjectOf(quorum) + "GetsNo" + lastWitnessOf(quorum) + "Quorum";
-            case Not(var operand) -> "Not" + words(operand);
+            default -> witnessOf(condition);
         };
     }
 
     private String comparison(Atom atom) {
         var predicate = atom.predicate();
-        if (adjectiveOf(atom).isPresent()) {
-            return phaseOwner(atom.left()) + (atom.truth() ? "Is" : "IsNot") + term(atom.right());
+        var left = atom.left();
+        if (predicate.is(Operation.IS_TRUE)) {
+            return ownerOf(left, false) + (atom.truth() ? "" : "Not") + leaf(left);
         }
-        if (predicate.is(Operation.IS_TRUE) && !atom.truth() && isStateField(atom.left())) {
-            var owner = (Variable) atom.left().operand(0).operand(0).detail();
-            boolean isAboutAll =
-                    atom.equals(lemma.conclusion())
-                            && !owner.sort().isSingle()
-                            && (Condition.all(lemma.premises()).slots() & atom.slots()) == 0;
-            return (isAboutAll ? "No" + mention(owner) : ownerOf(atom.left()) + "Not")
-                    + camelCase(atom.left().fieldName());
-        }
-        if (predicate.is(Operation.LESS)
-                && atom.left().slots() == 0
-                && atom.right().is(Operation.TIMES)) {
-            return term(atom.right().operand(1)) + (atom.truth() ? "IsQuorum" : "IsNoQuorum");
-        }
-        return fill(predicate, atom.truth());
-    }
-
-    private String existence(Exists exists) {
-        var subject = subjectOf(exists);
-        var witness = exists.variable().sort().type().getSimpleName();
-        var quorum =
-                exists.find(Quorum.class).isEmpty()
-                        ? ""
-                        : "With" + lastWitnessOf(exists) + "Quorum";
-        if (!subject.isEmpty()) {
-            return subject + "Matches" + witness + quorum;
-        }
-        nouns.put(exists.variable(), witness);
-        lastMentioned = exists.variable();
-        return "Some" + witness + (exists.body() instanceof Atom atom ? words(atom) : quorum);
-    }
-
-    private String quorum(Quorum quorum) {
-        var witness = lastWitnessOf(quorum);
-        if (!(quorum.body().split(true).getFirst() instanceof Atom progress)) {
-            var subject = subjectOf(quorum);
-            return subject
-                    + (subject.isEmpty() ? "" : "Has")
-                    + witness
-                    + (quorum.threshold().isPresent() ? "Quorum" : "FromAll");
-        }
-        nouns.put(quorum.member(), "Quorum");
-        var suffix = witness.isEmpty() ? "" : "WithoutLower" + witness;
-        var number = progress.truth() ? progress.left() : progress.right();
-        if (progress.predicate().is(Operation.LESS)
-                && number.slots() != 0
-                && number.slots() >> Variable.MEMBER == 0) {
-            return (progress.truth() ? "QuorumHasPassed" : "QuorumHasReached")
-                    + term(number)
-                    + suffix;
-        }
-        return words(progress) + suffix;
-    }
-
-    private static String lastWitnessOf(Condition evidence) {
-        var witnesses = evidence.find(Exists.class);
-        return witnesses.isEmpty()
-                ? ""
-                : witnesses.getLast().variable().sort().type().getSimpleName();
-    }
-
-    /// Names the part of the state that has some evidence, such as `AcceptorVote`.
-    private String subjectOf(Condition evidence) {
-        for (var atom : evidence.find(Atom.class)) {
-            for (var guard : atom.predicate().guards()) {
-                if (guard.predicate().is(Operation.IS_PRESENT) && premises.remove(guard)) {
-                    return term(guard.left());
-                }
-            }
-        }
-        return lemma.variables().reversed().stream()
-                .filter(it -> (evidence.slots() >> it.slot() & 1) != 0)
-                .findFirst()
-                .map(this::mention)
-                .orElse("");
-    }
-
-    /// Names a variable. Its first mention includes its phase, as in `LeaderNode`.
-    private String mention(Variable variable) {
-        var words = nouns.get(variable);
-        if (words == null) {
-            var endpoint = lemma.endpoints().get(variable);
-            var noun =
-                    endpoint == null
-                            ? Implication.nounOf(variable)
-                            : camelCase(Implication.pathOf(endpoint.left()));
-            var owner =
-                    endpoint == null
-                            ? variable.collection().map(this::term).orElse("")
-                            : ownerOf(endpoint.left());
-            var ordinal =
-                    !nouns.containsValue(noun)
-                            ? ""
-                            : nouns.containsValue("Other" + noun) ? "Third" : "Other";
-            nouns.put(variable, ordinal + noun);
-            var phases =
-                    Values.filter(
-                            premises,
-                            it ->
-                                    it.slots() == 1 << variable.slot()
-                                            && adjectiveOf(it).isPresent());
-            premises.removeAll(phases);
-            words =
-                    ordinal
-                            + owner
-                            + String.join(
-                                    "", Values.map(phases, it -> adjectiveOf(it).orElseThrow()))
-                            + noun;
-        }
-        lastMentioned = variable;
-        return words;
-    }
-
-    private static boolean isStateField(Expression term) {
-        return term.is(Operation.FIELD) && term.operand(0).isEnvelopeField();
-    }
-
-    /// Returns true for the only field of its enum type, whose name a constant makes redundant.
-    private static boolean isPhase(Expression term) {
-        return term.rawType().isEnum()
-                && isStateField(term)
-                && Values.filter(
-                                        Records.components(term.operand(0).rawType()),
-                                        it -> it.getType() == term.rawType())
-                                .size()
-                        == 1;
-    }
-
-    private String phaseOwner(Expression term) {
-        return isPhase(term) ? ownerOf(term) : term(term);
-    }
-
-    private static Optional<String> adjectiveOf(Condition condition) {
-        return condition instanceof Atom atom
-                        && atom.predicate().is(Operation.EQUALS)
-                        && isPhase(atom.left())
-                        && atom.right().detail() instanceof Datum constant
-                ? Optional.of((atom.truth() ? "" : "Non") + nameOf(constant))
-                : Optional.empty();
-    }
-
-    /// Names the owner of a field, unless it has just been named.
-    private String ownerOf(Expression field) {
-        var owner = isStateField(field) ? field.operand(0).operand(0) : field.operand(0);
-        return owner.detail().equals(lastMentioned) ? "" : term(owner);
-    }
-
-    private String term(Expression term) {
-        if (term.isEnvelopeField()) {
-            return term.fieldName().equals("id") || !term.isHost()
-                    ? term(term.operand(0))
-                    : ownerOf(term) + camelCase(Implication.pathOf(term));
-        }
-        if (term.is(Operation.LOOKUP) && Vocabulary.rangesOver(term.operand(1), term.operand(0))) {
-            var key = (Variable) term.operand(1).detail();
-            boolean isOther =
-                    nouns.keySet().stream()
-                            .anyMatch(it ->
-                                    !it.equals(key) && it.collection().equals(key.collection()));
-            nouns.putIfAbsent(key, (isOther ? "Other" : "") + Implication.nounOf(key));
-            return (Implication.nounOf(key).equals(nouns.get(key)) ? "" : "Other")
-                    + term(term.operand(0))
-                    + "Entry";
-        }
-        return term.is(Operation.FIELD)
-                ? ownerOf(term) + camelCase(term.fieldName())
-                : fill(term, true);
-    }
-
-    private String fill(Expression term, boolean truth) {
+        IntFunction<String> operands =
+                i -> {
+                    var term = predicate.operand(i);
+                    boolean isAlike = i > 0 && leaf(term).equals(leaf(left));
+                    boolean hasSameOwner = i > 0 && term.slots() == left.slots();
+                    return (hasSameOwner && !isAlike ? "" : ownerOf(term, isAlike)) + leaf(term);
+                };
         return Operation.fill(
-                term.operation().inName, truth, () -> detailOf(term), i -> term(term.operand(i)));
+                predicate.operation().inName, atom.truth(), () -> detailOf(predicate), operands);
     }
 
-    private String detailOf(Expression term) {
+    /// Names the variable at which a path starts.
+    private String ownerOf(Expression term, boolean isNeeded) {
+        var start = term.subterms().filter(it -> it.is(Operation.VARIABLE)).findFirst();
+        if (start.isEmpty()) {
+            return "";
+        }
+        var owner = (Variable) start.get().detail();
+        boolean isSecond =
+                lemma.variables().stream()
+                        .anyMatch(
+                                it -> it.slot() < owner.slot() && nounOf(it).equals(nounOf(owner)));
+        if (isSecond) {
+            return "Other";
+        }
+        boolean isNamed = isNeeded || leaf(term).isEmpty() || !(isBrief || owner.isGlobal());
+        return isNamed && owner.isComponent() ? nounOf(owner) : adjectivesOf(owner);
+    }
+
+    /// Names the end of a path. That is empty for a host or a packet itself.
+    private static String leaf(Expression term) {
+        if (term.isEnvelopeField()) {
+            return Set.of("source", "destination").contains(term.fieldName())
+                    ? camelCase(Implication.pathOf(term))
+                    : "";
+        }
+        return Operation.fill(
+                term.operation().inName, true, () -> detailOf(term), i -> leaf(term.operand(i)));
+    }
+
+    private static String detailOf(Expression term) {
         return switch (term.detail()) {
-            case Variable variable -> mention(variable);
+            case Variable variable -> variable.isComponent() ? "" : Implication.nounOf(variable);
             case Class<?> type -> type.getSimpleName();
-            case Datum constant -> nameOf(constant);
-            case HelperMethod helper -> {
-                var operands =
-                        Values.map(
-                                Values.filter(term.operands(), it -> it.slots() != 0), this::term);
-                var name = camelCase(helper.method().getName());
-                yield term.rawType() == boolean.class && !operands.isEmpty()
-                        ? operands.getFirst() + name + String.join("", Values.tail(operands))
-                        : name + String.join("", operands);
-            }
-            default -> camelCase(term.detail().toString());
+            case HelperMethod helper -> camelCase(helper.method().getName());
+            case Datum datum when datum.object() instanceof Enum<?> it -> camelCase(it.name());
+            case Datum datum when datum.object() instanceof String _ -> "Constant";
+            case Datum datum -> camelCase(datum.toString().replace("-", "minus "));
+            default -> camelCase(term.fieldName());
         };
     }
 
-    private static String nameOf(Datum constant) {
-        var name =
-                camelCase(
-                        constant.object() instanceof Enum<?> it ? it.name() : constant.toString());
-        return constant.number() < 0
-                ? "Minus" + name
-                : name.isEmpty() || name.length() > MAX_LENGTH / 2 ? "Constant" : name;
-    }
-
     private static String camelCase(String text) {
-        var name = new StringBuilder();
-        for (var word : text.split("[^\\p{L}\\p{Nd}]+", -1)) {
-            name.append(
-                    capitalized(
-                            word.equals(word.toUpperCase(Locale.ROOT))
-                                    ? word.toLowerCase(Locale.ROOT)
-                                    : word));
-        }
-        return name.toString();
+        return Stream.of(text.split("[^\\p{L}\\p{Nd}]+", -1))
+                .map(it ->
+                        it.equals(it.toUpperCase(Locale.ROOT)) ? it.toLowerCase(Locale.ROOT) : it)
+                .map(LemmaName::capitalized)
+                .collect(Collectors.joining());
     }
 
     static String capitalized(String word) {

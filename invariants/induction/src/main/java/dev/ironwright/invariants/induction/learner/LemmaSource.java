@@ -15,55 +15,43 @@ import dev.ironwright.protocols.Packets;
 import dev.ironwright.protocols.Values;
 
 import java.lang.reflect.Modifier;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-
-import javax.lang.model.SourceVersion;
 
 /// Prints a lemma as a record, for the inside of the protocol's class.
 public final class LemmaSource {
     private static final int WIDTH = 92;
     private static final int CONTINUATION = 8;
-    private static final Set<String> RESERVED =
-            Set.of(
-                    "bounds",
-                    "holds",
-                    "clone",
-                    "finalize",
-                    "notify",
-                    "notifyAll",
-                    "wait",
-                    "getClass",
-                    "hashCode",
-                    "toString",
-                    "java",
-                    "dev");
+
+    /// Prefers a break that is outside of backticks.
+    private static final String COMMENT_LINE =
+            "(.{1,86}(?=$| (?:[^`]*+`[^`]*+`)*+[^`]*+$)|.{1,86}|\\S+)(?: |$)";
 
     private final Implication lemma;
     private final JavaSourceFormatter formatter;
-    private final Map<Object, String> names = new HashMap<>();
+    private final VariableNames names;
     private final Set<String> components = new LinkedHashSet<>();
 
     public LemmaSource(Lemma lemma, JavaSourceFormatter formatter) {
         this.lemma = Implication.of(lemma);
         this.formatter = formatter;
+        names = new VariableNames(this.lemma);
     }
 
     /// Chooses a name that is not taken, and adds it to the taken ones.
-    public String reserveName(Set<String> takenNames) {
-        return new LemmaName(lemma).reserve(takenNames);
+    ///
+    /// @param claimName the claim that needs the lemma
+    public String reserveName(String claimName, Set<String> takenNames) {
+        return LemmaName.reserve(lemma, claimName, takenNames);
     }
 
     public String comment() {
-        return new LemmaComment(lemma).sentence();
+        return new LemmaComment(lemma, names).sentence();
     }
 
-    /// Returns the declaration, with its comment and these annotations.
+    /// Returns the declaration, with these annotations. It has no comment that would only
+    /// repeat its Java.
     public String record(String name, List<String> annotations) {
         var elements =
                 Values.filter(lemma.variables(), it -> !it.isComponent() && it.domain().isEmpty());
@@ -84,7 +72,7 @@ public final class LemmaSource {
                                 WIDTH - name.length() - CONTINUATION);
         var supertype = "implements " + formatter.apiTypeName(Invariant.class) + " {";
         header += (header.length() + supertype.length() < WIDTH ? " " : "\n        ") + supertype;
-        return comment().replaceAll("(.{1,86}|\\S+)(?: |$)", "/// $1\n")
+        return (lemma.isOneComparison() ? "" : comment().replaceAll(COMMENT_LINE, "/// $1\n"))
                 + String.join("\n", Values.append(annotations, header))
                 + "\n    public boolean holds() {\n        return "
                 + body
@@ -113,7 +101,7 @@ public final class LemmaSource {
                         ? formatter.typeName(sort.type())
                         : generic(sort.isHost() ? At.class : Packet.class, sort);
         components.add(
-                variable.domain().map(this::annotatedType).orElse(type) + " " + nameOf(variable));
+                variable.domain().map(this::annotatedType).orElse(type) + " " + names.of(variable));
     }
 
     private String annotatedType(ValueDomain domain) {
@@ -128,46 +116,19 @@ public final class LemmaSource {
     private String declareAll(Sort sort) {
         var noun = sort.type().getSimpleName();
         var suffix = sort.isHost() ? "Host" : "Packet";
-        var name = nameOf(sort, noun + (noun.endsWith(suffix) ? "" : suffix) + "s");
+        var name = names.of(sort, noun + (noun.endsWith(suffix) ? "" : suffix) + "s");
         components.add(generic(sort.isHost() ? Hosts.class : Packets.class, sort) + " " + name);
         return name;
     }
 
     private String declareEnvironment() {
-        var name = nameOf(Environment.class, "Time");
+        var name = names.of(Environment.class, "Time");
         components.add(formatter.apiTypeName(Environment.class) + " " + name);
         return name;
     }
 
     private String generic(Class<?> container, Sort sort) {
         return formatter.apiTypeName(container) + "<" + formatter.typeName(sort.type()) + ">";
-    }
-
-    private String nameOf(Variable variable) {
-        return nameOf(
-                variable.isGlobal() ? variable.sort() : variable,
-                variable.slot() == Variable.MEMBER ? "Member" : Implication.nounOf(variable));
-    }
-
-    private String nameOf(Object key, String noun) {
-        return names.computeIfAbsent(
-                key,
-                _ -> {
-                    var name = Character.toLowerCase(noun.charAt(0)) + noun.substring(1);
-                    boolean isLegal =
-                            SourceVersion.isName(name)
-                                    && !RESERVED.contains(name)
-                                    && !name.equals(noun);
-                    return Stream.concat(
-                                    Stream.of(
-                                            isLegal ? name : "the" + noun,
-                                            "other" + noun,
-                                            "third" + noun),
-                                    IntStream.iterate(4, i -> i + 1).mapToObj(i -> name + i))
-                            .filter(it -> !names.containsValue(it))
-                            .findFirst()
-                            .orElseThrow();
-                });
     }
 
     /// Returns the code that tests whether a condition with explicit guards has a truth value.
@@ -238,7 +199,7 @@ public final class LemmaSource {
                         })
                         .orElseGet(() -> declareAll(variable.sort()) + ".stream()");
         return "%s.%s(%s ->\n%s%s)"
-                .formatted(source, method, nameOf(variable), " ".repeat(indent), test);
+                .formatted(source, method, names.of(variable), " ".repeat(indent), test);
     }
 
     private String code(Expression term, boolean truth) {
@@ -276,7 +237,7 @@ public final class LemmaSource {
 
     private String detailOf(Expression term) {
         return switch (term.detail()) {
-            case Variable variable -> nameOf(variable);
+            case Variable variable -> names.of(variable);
             case Sort role -> declareAll(role);
             case Expression.Field _ when term.is(Operation.CLOCK) -> declareEnvironment();
             case Class<?> type -> formatter.typeName(type);

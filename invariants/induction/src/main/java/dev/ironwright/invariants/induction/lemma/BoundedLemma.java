@@ -73,8 +73,8 @@ public final class BoundedLemma {
     }
 
     /// Chooses a name that is not taken, and adds it to the taken ones.
-    public String reserveName(Set<String> takenNames) {
-        return source.map(it -> it.reserveName(takenNames))
+    public String reserveName(String claimName, Set<String> takenNames) {
+        return source.map(it -> it.reserveName(claimName, takenNames))
                 .orElseGet(() -> "(one copy of " + messageName() + ")");
     }
 

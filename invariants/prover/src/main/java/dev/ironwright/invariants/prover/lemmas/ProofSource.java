@@ -44,9 +44,26 @@ public final class ProofSource {
         }
         var takenNames = new HashSet<>(problem.takenNames());
         groups.forEach((group, lemma) -> {
-            var name = new LemmaSource(lemma, problem.formatter()).reserveName(takenNames);
+            var name =
+                    new LemmaSource(lemma, problem.formatter())
+                            .reserveName(claimThatNeeds(group.getFirst()), takenNames);
             group.forEach(it -> names.put(it, name));
         });
+    }
+
+    /// Names the first required claim that rests on a lemma, or else the first of all.
+    private String claimThatNeeds(Node lemma) {
+        var required =
+                problem.claims().stream()
+                        .filter(LemmaProblem.KnownClaim::isRequired)
+                        .map(LemmaProblem.KnownClaim::claim)
+                        .toList();
+        return nodes.stream()
+                .filter(it -> it.property.filter(required::contains).isPresent())
+                .filter(it -> ProofGraph.withPremises(List.of(it)).contains(lemma))
+                .map(Node::toString)
+                .findFirst()
+                .orElse(required.isEmpty() ? "" : required.getFirst().name());
     }
 
     private void addToGroup(Node node, Lemma lemma) {
